@@ -2,15 +2,22 @@
 package io.camelredlock.core;
 
 /**
- * What a node's reply shows of its memory and its clock, besides the answer (S-T). Immutable.
+ * The state of a node's data and clock, as one reply shows it (S-T). Immutable.
  *
- * @param incarnation which memory answered
- * @param clock what its clock showed
+ * @param incarnation identifies the data set that answered
+ * @param clock the node's time
  * @param vanished whether a grant of one of the resources was gone before its time (S-T3)
- * @param neverClean why this node's memory can never be relied on, in words an operator can act on; else empty
+ * @param neverClean why the engine cannot rely on this node's data, in words an operator can act on; else empty
+ * @param mandate how far the server can be trusted to be the only master of the node
  */
-public record Evidence(Incarnation incarnation, ClockSample clock, boolean vanished, String neverClean) {
+public record Evidence(
+        Incarnation incarnation, ClockSample clock, boolean vanished, String neverClean, Mandate mandate) {
 
     /** Nothing is known of the node. */
     public static final Evidence NONE = new Evidence(Incarnation.UNKNOWN, ClockSample.NONE, false, "");
+
+    /** The evidence of a server that has no witnesses and replaced no other server. */
+    public Evidence(Incarnation incarnation, ClockSample clock, boolean vanished, String neverClean) {
+        this(incarnation, clock, vanished, neverClean, Mandate.PERMANENT);
+    }
 }

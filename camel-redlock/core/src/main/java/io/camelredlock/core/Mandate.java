@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/**
+ * How far the server that answered can be trusted to be the only master of its node. Immutable.
+ *
+ * @param askedNanos the engine's ticker when the client began to ask the witnesses that named this server (S-M1). The vote supports a
+ *     lease for at most {@code maxTtl} from then (S-M2). Empty if the node has no witnesses
+ * @param predecessorLag how long other clients may still get votes from the server that this one replaced. A new holder waits that
+ *     much longer for this incarnation (S-D3)
+ */
+public record Mandate(OptionalLong askedNanos, Duration predecessorLag) {
+
+    /** The mandate of a server that has no witnesses and replaced no other server. */
+    public static final Mandate PERMANENT = new Mandate(OptionalLong.empty(), Duration.ZERO);
+}
