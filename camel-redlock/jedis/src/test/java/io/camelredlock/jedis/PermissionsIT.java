@@ -156,7 +156,7 @@ class PermissionsIT {
     /** What the manual says behind the user's name and password, which is what an error says, too. */
     private static String documented() {
         String line;
-        try (Stream<String> manual = Files.lines(Path.of("../../src-docs/engine.md"))) {
+        try (Stream<String> manual = Files.lines(Path.of("../../src-docs/redis.md"))) {
             line = manual.filter(each -> each.startsWith("ACL SETUSER"))
                     .findFirst()
                     .orElseThrow();
