@@ -29,6 +29,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.AbstractExecutorService;
@@ -97,6 +100,29 @@ public final class HouseRules {
             .allowEmptyShould(true);
 
     private HouseRules() {}
+
+    /** No top-level types in the internal folders below this package depend on each other in a ring. */
+    public static ArchRule hiddenTypesFormNoRing(String root) {
+        return SlicesRuleDefinition.slices()
+                .assignedFrom(new HiddenTypes(root + ".internal."))
+                .should()
+                .beFreeOfCycles();
+    }
+
+    private record HiddenTypes(String prefix) implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getName();
+            return name.startsWith(prefix)
+                    ? SliceIdentifier.of(name.replaceAll("\\$.*", ""))
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "hidden types";
+        }
+    }
 
     /** The folders of a module, lowest first: none uses one that stands behind it. */
     public static ArchRule foldersDependOneWay(String root, List<String> lowestFirst) {

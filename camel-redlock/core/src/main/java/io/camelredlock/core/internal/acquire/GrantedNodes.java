@@ -67,7 +67,7 @@ public final class GrantedNodes {
 
     /** Until when a lease that comes of the round may be trusted. */
     long deadline() {
-        return cluster.validity(request.ttl()).deadline(start);
+        return cluster.mandates().limit(cluster.validity(request.ttl()).deadline(start), votes, counted);
     }
 
     /** S-A4: a quorum that took longer than the lease is worth nothing. */

@@ -99,16 +99,8 @@ public final class Extender {
 
     private void goOn() {
         if (isAutomatic()) {
-            schedule(period(), this::extendNow);
+            schedule(next.period(lease.asked(), lease.leftOnNodes()), this::extendNow);
         }
-    }
-
-    /** The engine's; of a lease that is kept for less than the engine's ttl the same part of that. */
-    private Duration period() {
-        Duration period = cluster.options().extendPeriod();
-        long ttl = cluster.options().ttl().toMillis();
-        long asked = lease.asked().toMillis();
-        return asked < ttl ? period.multipliedBy(asked).dividedBy(ttl) : period;
     }
 
     private Duration soon() {

@@ -142,7 +142,9 @@ public final class ExtensionRound implements Round.Course {
         }
         verdict = extension.verdict(now);
         if (verdict == ExtensionVerdict.Verdict.EXTENDED) {
-            lease.moveDeadline(Validity.later(lease.deadline(), validity.deadline(start)));
+            long extended = Validity.later(lease.deadline(), validity.deadline(start));
+            lease.moveDeadline(
+                    Validity.later(lease.deadline(), cluster.mandates().limit(extended, now, extension.agreed(now))));
             promote(now);
         }
         return verdict;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.internal.round.Cluster;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
@@ -47,5 +48,14 @@ public final class ExtensionTimer {
             timer.cancel();
             timer = null;
         }
+    }
+
+    /** The time until the next extension: {@code extendPeriod}, less for a short ttl or a lease that its mandate cut short. */
+    Duration period(Duration asked, Duration left) {
+        RedlockOptions options = cluster.options();
+        long period = (long) (options.extendPeriod().toNanos()
+                * Math.min(1, (double) asked.toMillis() / options.ttl().toMillis()));
+        long missing = Math.max(0, Math.min(asked.toNanos(), options.ttl().toNanos()) - left.toNanos() - period / 2);
+        return Duration.ofNanos(Math.max(period / 10, period - missing));
     }
 }

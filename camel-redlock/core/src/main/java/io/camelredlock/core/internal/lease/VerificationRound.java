@@ -98,6 +98,9 @@ public final class VerificationRound implements Round.Course {
         if (lease.ended() != null) {
             return Verification.Verdict.LOST;
         }
-        return verdict == ExtensionVerdict.Verdict.EXTENDED ? Verification.Verdict.HELD : Verification.Verdict.UNKNOWN;
+        return verdict == ExtensionVerdict.Verdict.EXTENDED
+                        && cluster.mandates().areLive(now, counting.agreed(now))
+                ? Verification.Verdict.HELD
+                : Verification.Verdict.UNKNOWN;
     }
 }

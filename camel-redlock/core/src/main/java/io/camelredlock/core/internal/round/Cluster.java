@@ -57,6 +57,7 @@ public final class Cluster {
     private final NodeHistories histories;
     private final FencingProposals proposals;
     private final Duration grid;
+    private final Mandates mandates;
     private final Set<CompletableFuture<?>> releases = ConcurrentHashMap.newKeySet();
     private final UserCallbacks delivery;
 
@@ -70,6 +71,7 @@ public final class Cluster {
         this.rule = new TakeoverRule(
                 options.takeover(), quorum, Allowance.longestHold(options).toNanos());
         this.grid = options.extendPeriod().dividedBy(10);
+        this.mandates = new Mandates(quorum, options, environment.ticker());
         long slackMillis = Allowance.fencingSlack(options).toMillis();
         this.passedTime = new PassedTime(environment.ticker());
         this.clocks = new NodeClocks(quorum, slackMillis, passedTime);
@@ -81,12 +83,10 @@ public final class Cluster {
         }
     }
 
-    /** For what the user's code is told. */
     public UserCallbacks delivery() {
         return delivery;
     }
 
-    /** The releases that are under way: closing the engine waits for them. */
     public Set<CompletableFuture<?>> releases() {
         return releases;
     }
@@ -107,7 +107,6 @@ public final class Cluster {
         return histories.conditions();
     }
 
-    /** Whether enough nodes vote now. */
     public boolean hasQuorum() {
         return quorum.isReachedBy(histories.voting());
     }
@@ -124,27 +123,22 @@ public final class Cluster {
         return metrics;
     }
 
-    /** The monotonic clock, in nanoseconds; what deadlines are judged by. */
     public long now() {
         return environment.ticker().nanos();
     }
 
-    /** The same clock, read cheaply and never ahead: for the start of rounds, and for pauses. */
     public long nowNotAhead() {
         return environment.ticker().nanosNotAhead();
     }
 
-    /** The clock that waits for somebody else's lease go by. */
     public PassedTime passedTime() {
         return passedTime;
     }
 
-    /** Refuses a resource the nodes can keep no key for, before anything is sent. */
     public void check(Resource resource) {
         nodes.get(0).check(resource);
     }
 
-    /** Refuses a time to live nothing can come of, before anything is sent. */
     public void checkTtl(Duration ttl) {
         OptionRules.ttl(ttl, options.drift());
         OptionRules.atMost("ttl", ttl, "maxTtl", options.maxTtl());
@@ -255,7 +249,8 @@ public final class Cluster {
         Vote vote = Votes.vote(nodes.get(node).name(), answer);
         boolean watched = options.takeover() == Takeover.CLASSIC
                 || Incarnations.isKnown(answer.evidence().incarnation());
-        return watched || !reliesOnKeptGrants(verb) || vote.kind() != Vote.Kind.GRANTED ? vote : unwatched(vote);
+        boolean isGrant = reliesOnKeptGrants(verb) && vote.kind() == Vote.Kind.GRANTED;
+        return isGrant ? watched ? mandates.checked(vote) : unwatched(vote) : vote;
     }
 
     private Vote unwatched(Vote vote) {
@@ -296,5 +291,9 @@ public final class Cluster {
     /** A command of this member. */
     public Command command(Verb verb, List<Resource> resources, List<Token> tokens, long millis, List<Long> fences) {
         return new Command(verb, resources, tokens, millis, fences, options.memberId());
+    }
+
+    public Mandates mandates() {
+        return mandates;
     }
 }
