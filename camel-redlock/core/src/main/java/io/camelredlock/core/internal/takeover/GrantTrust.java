@@ -1,38 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.takeover;
 
-/**
- * Whether a grant is evidence that nobody can still hold by an earlier one of the same node (S-T2 to S-T4). Immutable.
- *
- * @param kind what it is worth
- * @param outgrownNanos of a young one, when it is worth as much as a clean one; else 0
- * @param reason why it is not clean, for people; else empty
- */
-public record GrantTrust(Kind kind, long outgrownNanos, String reason) {
+import java.util.OptionalLong;
 
-    /** What a grant is worth as evidence. */
+/**
+ * Whether a grant proves that no other lease relies on the same node (S-T2 to S-T4, S-D3). Immutable.
+ *
+ * @param kind how far the engine trusts the grant
+ * @param outgrownNanos when a young grant becomes as good as a clean one; 0 for other kinds
+ * @param reason why the grant is not clean, for operators; else empty
+ * @param predecessorEndNanos until when a lease may rely on the server that this one replaced; empty if no lease can
+ */
+public record GrantTrust(Kind kind, long outgrownNanos, String reason, OptionalLong predecessorEndNanos) {
+
+    /** How far the engine trusts a grant. */
     public enum Kind {
-        /** The node kept its memory and its clock for longer than anybody can hold. */
+        /** The node has kept its data and a steady clock for longer than any lease lasts. */
         CLEAN,
-        /** All that is missing is that its memory has been known for long enough. */
+        /** Nothing is wrong with the node, but its data set is too new. */
         YOUNG,
-        /** Its answer took too long to tell whether the node's clock is right; a quicker one after it can tell. */
+        /** The reply was too slow to check the node's clock. A later, faster reply can do that. */
         BLURRED,
-        /** It is no evidence, and does not become one. */
+        /** The grant proves nothing and never will. */
         UNCLEAN
     }
 
-    public static final GrantTrust CLEAN = new GrantTrust(Kind.CLEAN, 0, "");
+    public static final GrantTrust CLEAN = new GrantTrust(Kind.CLEAN, 0, "", OptionalLong.empty());
 
     public static GrantTrust young(long outgrownNanos, String reason) {
-        return new GrantTrust(Kind.YOUNG, outgrownNanos, reason);
+        return new GrantTrust(Kind.YOUNG, outgrownNanos, reason, OptionalLong.empty());
     }
 
     public static GrantTrust blurred(String reason) {
-        return new GrantTrust(Kind.BLURRED, 0, reason);
+        return new GrantTrust(Kind.BLURRED, 0, reason, OptionalLong.empty());
     }
 
     public static GrantTrust unclean(String reason) {
-        return new GrantTrust(Kind.UNCLEAN, 0, reason);
+        return new GrantTrust(Kind.UNCLEAN, 0, reason, OptionalLong.empty());
+    }
+
+    /** This grant from a server whose predecessor may support leases until {@code endNanos}. It is young at best. */
+    public GrantTrust withPredecessor(long endNanos, String why) {
+        OptionalLong end = OptionalLong.of(endNanos);
+        return kind == Kind.CLEAN
+                ? new GrantTrust(Kind.YOUNG, endNanos, why, end)
+                : new GrantTrust(kind, outgrownNanos, reason + ", and " + why, end);
     }
 }

@@ -6,6 +6,9 @@ import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.internal.time.Validity;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,12 +24,14 @@ public final class NodeHistory {
     private final long longestMillis;
     private final ClockSkewDetector guard;
     private final ClockLog log;
+    private final Predecessor predecessor = new Predecessor();
 
     private Evidence last = Evidence.NONE;
     private ClockSample lastLook = ClockSample.NONE;
     private Incarnation known = Incarnation.UNKNOWN;
     private boolean marked;
     private long sinceNanos;
+    private long firstAgeMillis;
     private boolean old;
     private boolean vanished;
     private long vanishedNanos;
@@ -63,16 +68,29 @@ public final class NodeHistory {
             log.parted(lastLook, shown.clock());
         }
         lastLook = shown.clock().nodeMillis() == 0 ? lastLook : shown.clock();
+        observeLag(shown.mandate().predecessorLag());
+    }
+
+    /** The marker's age shortens the wait, unless the clock that measured the age was in doubt at that time. */
+    private void observeLag(Duration lag) {
+        if (lag.isZero() || !Incarnations.isKnown(known)) {
+            return;
+        }
+        boolean inDoubt = stepped && Math.abs(steppedNanos - sinceNanos) < windowNanos;
+        long byMarker = TimeUnit.MILLISECONDS.toNanos(longestMillis + AGE_ALLOWANCE_MILLIS - firstAgeMillis);
+        predecessor.supportsLeasesUntil(sinceNanos
+                + Validity.finite(lag).toNanos()
+                + (inDoubt ? windowNanos : Math.min(windowNanos, byMarker)));
     }
 
     private void remember(Evidence shown, LongSupplier now) {
         Incarnation incarnation = shown.incarnation();
         if (!Incarnations.isContinuedBy(known, incarnation)) {
             sinceNanos = now.getAsLong();
-            long ageMillis = Incarnations.isMarked(incarnation)
+            firstAgeMillis = Incarnations.isMarked(incarnation)
                     ? shown.clock().nodeMillis() - Incarnations.markedMillis(incarnation)
                     : 0;
-            old = ageMillis > longestMillis + AGE_ALLOWANCE_MILLIS;
+            old = firstAgeMillis > longestMillis + AGE_ALLOWANCE_MILLIS;
         }
         known = incarnation;
         marked = Incarnations.isMarked(incarnation);
@@ -80,6 +98,10 @@ public final class NodeHistory {
 
     /** What a grant is worth that came with this evidence, which has been {@link #observe}d. */
     public synchronized GrantTrust judge(Evidence shown) {
+        return predecessor.limit(judgeServer(shown), shown.clock().sentNanos());
+    }
+
+    private GrantTrust judgeServer(Evidence shown) {
         long atNanos = shown.clock().sentNanos(); // the grant is no older
         if (!shown.neverClean().isEmpty()) {
             return GrantTrust.unclean(shown.neverClean());
@@ -115,7 +137,7 @@ public final class NodeHistory {
         long young = old ? 0 : sinceNanos + windowNanos - nowNanos;
         long gone = vanished ? vanishedNanos + windowNanos - nowNanos : 0;
         long moved = stepped ? steppedNanos + windowNanos - nowNanos : 0;
-        return Math.max(Math.max(young, gone), Math.max(moved, 0));
+        return Math.max(Math.max(young, gone), Math.max(moved, predecessor.remainingNanos(nowNanos)));
     }
 
     private boolean isWithinWindow(long thenNanos, long atNanos) {

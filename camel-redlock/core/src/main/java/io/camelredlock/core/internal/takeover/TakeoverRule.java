@@ -3,8 +3,9 @@ package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.internal.time.Validity;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -24,14 +25,42 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
     /** Whether so many grants are in that no other could spare the wait, or none is needed. */
     public boolean isDecided(@Nullable GrantTrust[] grants, BitSet outstanding) {
         BitSet evident = evident(grants);
-        return quorum.isReachedBy(evident)
-                || quorum.isReachedBy(all(grants)) && !quorum.isReachedBy(evident, outstanding);
+        if (quorum.isReachedBy(evident, outstanding)) {
+            return quorum.isReachedBy(evident);
+        }
+        BitSet sole = withoutPredecessor(grants);
+        return quorum.isReachedBy(quorum.isReachedBy(sole, outstanding) ? sole : all(grants));
     }
 
-    /** The grants that count: only those that spare the wait if they are enough, else all. */
+    /**
+     * The grants that count: the clean ones if they are a quorum. Otherwise all, except those with a predecessor that the quorum
+     * does not need: the wait has to outlast the predecessor of every counted grant (S-D3).
+     */
     public BitSet counted(@Nullable GrantTrust[] grants) {
         BitSet evident = evident(grants);
-        return quorum.isReachedBy(evident) ? evident : all(grants);
+        if (quorum.isReachedBy(evident)) {
+            return evident;
+        }
+        BitSet counted = withoutPredecessor(grants);
+        for (long end : predecessorEnds(grants, all(grants))) {
+            if (!quorum.isReachedBy(counted)) {
+                counted.or(matching(grants, grant -> grant.predecessorEndNanos().equals(OptionalLong.of(end))));
+            }
+        }
+        return counted;
+    }
+
+    /** When the predecessors of these nodes stop supporting leases, earliest first. */
+    private static List<Long> predecessorEnds(@Nullable GrantTrust[] grants, BitSet nodes) {
+        List<Long> ends = new ArrayList<>();
+        for (int node = 0; node < grants.length; node++) {
+            GrantTrust grant = grants[node];
+            if (grant != null && nodes.get(node)) {
+                grant.predecessorEndNanos().ifPresent(ends::add);
+            }
+        }
+        ends.sort((one, other) -> Long.signum(one - other));
+        return ends;
     }
 
     /** Whether the wait could be shorter if grants that came too slowly to tell were looked at again. */
@@ -54,15 +83,24 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
         }
         long lastGrantNanos = now.getAsLong();
         long end = lastGrantNanos + waitNanos;
-        return OptionalLong.of(
-                takeover == Takeover.STRICT ? end : Validity.earlier(end, outgrown(grants, lastGrantNanos, end)));
+        BitSet counted = counted(grants);
+        if (takeover == Takeover.GUARDED) {
+            end = Validity.earlier(end, outgrown(grants, counted, lastGrantNanos, end));
+        }
+        for (long predecessorEnd : predecessorEnds(grants, counted)) {
+            end = Validity.later(end, predecessorEnd);
+        }
+        return OptionalLong.of(end);
     }
 
     /** When a quorum of the grants has become evident by mere age; {@code never} if that will not be. */
-    private long outgrown(@Nullable GrantTrust[] grants, long nowNanos, long never) {
-        long fromNow = quorum.earliest(Arrays.stream(grants)
-                .mapToLong(grant -> grant == null ? Quorum.NEVER : evidentFromNow(grant, nowNanos))
-                .toArray());
+    private long outgrown(@Nullable GrantTrust[] grants, BitSet counted, long nowNanos, long never) {
+        long[] fromNowByNode = new long[grants.length];
+        for (int node = 0; node < grants.length; node++) {
+            GrantTrust grant = grants[node];
+            fromNowByNode[node] = grant != null && counted.get(node) ? evidentFromNow(grant, nowNanos) : Quorum.NEVER;
+        }
+        long fromNow = quorum.earliest(fromNowByNode);
         return fromNow == Quorum.NEVER ? never : nowNanos + Math.max(0, fromNow);
     }
 
@@ -80,6 +118,10 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
             case STRICT -> new BitSet();
             case GUARDED -> matching(grants, grant -> grant.kind() == GrantTrust.Kind.CLEAN);
         };
+    }
+
+    private static BitSet withoutPredecessor(@Nullable GrantTrust[] grants) {
+        return matching(grants, grant -> grant.predecessorEndNanos().isEmpty());
     }
 
     private static BitSet all(@Nullable GrantTrust[] grants) {
