@@ -5,4 +5,6 @@
   <suppress checks="FileLength" files="Redlock(Component|Endpoint|Configuration|ClusterService)\.java$"/>
   <suppress checks="FileLength" files="(Properties|HealthCheck|DevConsole)\.java$"/>
   <suppress checks="FileLength" files="Managed\w+\.java$"/>
+  <!-- Records of options keep their released constructors. -->
+  <suppress checks="ParameterNumber" files="Options\.java$"/>
 </suppressions>

@@ -3,41 +3,45 @@ package io.camelredlock.jedis;
 
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.script.ClusterId;
+import io.camelredlock.jedis.internal.topology.NodeUri;
+import io.camelredlock.jedis.internal.topology.NodeUriParser;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.RedisCredentialsProvider;
 
 /**
- * How the nodes are reached and what the keys on them are called, checked as a whole. Immutable; start from
- * {@link #builder()}.
+ * How the engine reaches its nodes and names its keys. Immutable; start from {@link #builder()}.
  *
- * @param nodes the addresses, {@code host:port}, {@code redis://host:port} or {@code rediss://host:port}; at least one,
- *     each once
- * @param previousNodes the addresses that clients which are not restarted yet have as {@code nodes}, while the list is changed: a
- *     grant then needs a majority of each list, so that neither those with the old list nor those with the new one can hold beside
- *     us. To be left out again, in a second round of restarts, when all clients have both. Empty by default
+ * @param nodes at least one of: a server ({@code host:port}, {@code redis://host:port}), a master behind Sentinel
+ *     ({@code redis-sentinel://s1:26379,s2:26379,s3:26379#mymaster}), or, as the only entry, a Redis Cluster
+ *     ({@code redis-cluster://host:port}). Write {@code rediss} instead of {@code redis} for TLS
+ * @param previousNodes the old value of {@code nodes} during a rolling update. A lock then needs a majority of each list, which
+ *     excludes clients that know only one of them. Remove it in a second update, once all clients have both. Empty by default
  * @param username the ACL user, the same on all nodes; empty for the default user
  * @param password the password, the same on all nodes; empty for none
  * @param database the number of the database. Default 0
- * @param clientName what the connections are called on the nodes; empty for nothing
- * @param sslSocketFactory makes TLS sockets for {@code rediss} nodes; by default the JVM's
- * @param sslParameters parameters of TLS; by default the certificate must match the host name
- * @param hostnameVerifier decides on its own, instead of TLS, whether a certificate matches the host name
- * @param protocol the version of the protocol that is spoken. Default {@link WireProtocol#RESP2}
- * @param connectTimeout how long one attempt to connect may take, TLS handshake and authentication included each.
- *     Default 2 s
- * @param proxy whether the addresses are those of proxies such as twemproxy. What is behind one cannot be known: nodes are
- *     spoken to one key at a time, without fencing and notifications, a lease has one resource, and takeover must be classic.
- *     Default false
- * @param keyPrefix stands before the names of locks; may be empty. Default {@code redlock:}
- * @param clusterId what all clients of these nodes must agree on. Default: a hash of the addresses
+ * @param clientName the name of the connections in {@code CLIENT LIST}; empty for none
+ * @param sslSocketFactory creates the TLS sockets; by default the JVM's
+ * @param sslParameters the TLS parameters; by default the certificate must match the host name
+ * @param hostnameVerifier replaces the default check that the certificate matches the host name
+ * @param protocol the version of the Redis protocol. Default {@link WireProtocol#RESP2}
+ * @param connectTimeout the time limit for each step of connecting: TCP, TLS and authentication. Default 2 s
+ * @param proxy whether the addresses belong to proxies such as twemproxy. The engine cannot see the servers behind a proxy, so
+ *     fencing and notifications must be off, takeover must be classic, and a lease has one resource. Default false
+ * @param keyPrefix the prefix of the keys of locks; may be empty. Default {@code redlock:}
+ * @param clusterId a name on which all clients of these nodes must agree. Default: a hash of {@code nodes}
+ * @param addressLag how long a plain address may still lead to the old server after a fail-over: the DNS record's time to live plus
+ *     the JVM's DNS cache. If unset, the first holder after a promotion allows for 60 s. If set, the first holder on any restarted or
+ *     empty server allows for it as well. Zero declares that the addresses never move. Unset by default
+ * @param sentinelUsername the ACL user on the Sentinels; empty for the default user
+ * @param sentinelPassword the password on the Sentinels; if empty, Sentinels that require a password get the nodes' credentials
+ * @param credentialsProvider supplies credentials that change, instead of {@code username} and {@code password}. The engine calls it
+ *     for each new connection and every few seconds, and authenticates open connections again when the result changes
  */
 public record JedisOptions(
         List<String> nodes,
@@ -53,21 +57,28 @@ public record JedisOptions(
         Duration connectTimeout,
         boolean proxy,
         String keyPrefix,
-        String clusterId) {
+        String clusterId,
+        @Nullable Duration addressLag,
+        String sentinelUsername,
+        String sentinelPassword,
+        @Nullable RedisCredentialsProvider credentialsProvider) {
 
     private static final Duration SHORTEST_CONNECT_TIMEOUT = Duration.ofMillis(1);
     private static final Duration LONGEST_CONNECT_TIMEOUT = Duration.ofHours(1);
+    private static final Duration LONGEST_ADDRESS_LAG = Duration.ofDays(1);
 
     public JedisOptions {
-        nodes = distinct("nodes", nodes);
-        previousNodes = distinct("previousNodes", previousNodes);
-        if (nodes.isEmpty()) {
-            throw new IllegalArgumentException("nodes is empty; give at least one host:port");
+        List<NodeUri> current = NodeUriParser.parse("nodes", nodes);
+        List<NodeUri> previous = NodeUriParser.parse("previousNodes", previousNodes);
+        nodes = current.stream().map(NodeUri::toString).toList();
+        previousNodes = previous.stream().map(NodeUri::toString).toList();
+        checkLists(current, previous);
+        Stream.concat(current.stream(), previous.stream()).forEach(uri -> checkTopology(uri, proxy, database));
+        checkCredentials(username, password, credentialsProvider);
+        if (!sentinelUsername.isEmpty() && sentinelPassword.isEmpty()) {
+            throw new IllegalArgumentException("sentinelUsername is set without sentinelPassword; set both or neither");
         }
-        checkPrevious(nodes, previousNodes);
-        if (!username.isEmpty() && password.isEmpty()) {
-            throw new IllegalArgumentException("username is set without password; set both or neither");
-        }
+        checkAddressLag(addressLag);
         if (database < 0) {
             throw new IllegalArgumentException("database " + database + " must be 0 or more");
         }
@@ -80,11 +91,8 @@ public record JedisOptions(
             throw new IllegalArgumentException(
                     "connectTimeout " + connectTimeout + " must lie in 1 ms to " + LONGEST_CONNECT_TIMEOUT);
         }
-        if (proxy && !(username.isEmpty() && database == 0)) {
-            throw new IllegalArgumentException("proxy nodes know neither username nor database; leave both out");
-        }
-        if (proxy && protocol != WireProtocol.RESP2) {
-            throw new IllegalArgumentException("proxy nodes speak RESP2 only; leave protocol out, not " + protocol);
+        if (proxy) {
+            checkProxy(username, database, protocol);
         }
         if (clusterId.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("clusterId must be one line, without control characters");
@@ -92,7 +100,44 @@ public record JedisOptions(
         clusterId = clusterId.isBlank() ? ClusterId.of(nodes) : clusterId;
     }
 
-    /** Options to be set one by one. */
+    /** Creates options without {@code addressLag}, Sentinel credentials and a credentials provider. */
+    public JedisOptions(
+            List<String> nodes,
+            List<String> previousNodes,
+            String username,
+            String password,
+            int database,
+            String clientName,
+            @Nullable SSLSocketFactory sslSocketFactory,
+            @Nullable SSLParameters sslParameters,
+            @Nullable HostnameVerifier hostnameVerifier,
+            WireProtocol protocol,
+            Duration connectTimeout,
+            boolean proxy,
+            String keyPrefix,
+            String clusterId) {
+        this(
+                nodes,
+                previousNodes,
+                username,
+                password,
+                database,
+                clientName,
+                sslSocketFactory,
+                sslParameters,
+                hostnameVerifier,
+                protocol,
+                connectTimeout,
+                proxy,
+                keyPrefix,
+                clusterId,
+                null,
+                "",
+                "",
+                null);
+    }
+
+    /** Returns a builder with the default values. */
     public static JedisOptionsBuilder builder() {
         return new JedisOptionsBuilder();
     }
@@ -102,38 +147,71 @@ public record JedisOptions(
         return Stream.of(nodes, previousNodes)
                 .flatMap(List::stream)
                 .distinct()
-                .map(NodeAddress::parse)
+                .map(node -> NodeAddress.parse("nodes", node))
                 .toList();
     }
 
-    private static List<String> distinct(String option, List<String> nodes) {
-        List<NodeAddress> addresses = nodes.stream()
-                .flatMap(entry -> Arrays.stream(entry.split(",", -1)))
-                .map(NodeAddress::parse)
-                .toList();
-        Set<String> seen = new HashSet<>();
-        for (NodeAddress address : addresses) {
-            if (!seen.add(address.toString())) {
-                throw new IllegalArgumentException(option + " contains " + address + " twice; each node votes once");
+    private static void checkLists(List<NodeUri> current, List<NodeUri> previous) {
+        if (current.isEmpty()) {
+            throw new IllegalArgumentException("nodes is empty; give at least one host:port");
+        }
+        int shared = 0;
+        for (NodeUri old : previous) {
+            for (NodeUri uri : current) {
+                if (old.name().equals(uri.name())) {
+                    checkSameTls(old, uri);
+                    shared++;
+                }
             }
         }
-        return addresses.stream().map(NodeAddress::uri).toList();
-    }
-
-    private static void checkPrevious(List<String> nodes, List<String> previousNodes) {
-        if (Set.copyOf(nodes).equals(Set.copyOf(previousNodes))) {
+        if (shared == current.size() && shared == previous.size()) {
             throw new IllegalArgumentException("previousNodes is the same list as nodes; leave it out");
         }
-        for (String node : previousNodes) {
-            String other = NodeAddress.parse(node).otherwise().uri();
-            if (nodes.contains(other)) {
-                throw new IllegalArgumentException("previousNodes contains " + node + ", nodes contains " + other
-                        + "; say the same of TLS in both");
-            }
+    }
+
+    private static void checkSameTls(NodeUri old, NodeUri uri) {
+        if (old.tls() != uri.tls()) {
+            throw new IllegalArgumentException(
+                    "previousNodes contains " + old + ", nodes contains " + uri + "; use TLS in both or in neither");
         }
     }
 
-    /** Everything but secrets. */
+    private static void checkTopology(NodeUri uri, boolean proxy, int database) {
+        if (proxy && uri.kind() != NodeUri.Kind.ADDRESS) {
+            throw new IllegalArgumentException("proxy needs plain addresses, not " + uri + "; leave proxy out");
+        }
+        if (database != 0 && uri.kind() == NodeUri.Kind.CLUSTER) {
+            throw new IllegalArgumentException(
+                    "database " + database + " does not exist in a Redis Cluster; leave it out");
+        }
+    }
+
+    private static void checkCredentials(
+            String username, String password, @Nullable RedisCredentialsProvider provider) {
+        if (provider != null && !(username.isEmpty() && password.isEmpty())) {
+            throw new IllegalArgumentException("credentialsProvider replaces username and password; leave both out");
+        }
+        if (!username.isEmpty() && password.isEmpty()) {
+            throw new IllegalArgumentException("username is set without password; set both or neither");
+        }
+    }
+
+    private static void checkAddressLag(@Nullable Duration lag) {
+        if (lag != null && (lag.isNegative() || lag.compareTo(LONGEST_ADDRESS_LAG) > 0)) {
+            throw new IllegalArgumentException("addressLag " + lag + " must be between 0 and 24 hours");
+        }
+    }
+
+    private static void checkProxy(String username, int database, WireProtocol protocol) {
+        if (!username.isEmpty() || database != 0) {
+            throw new IllegalArgumentException("proxy nodes know neither username nor database; leave both out");
+        }
+        if (protocol != WireProtocol.RESP2) {
+            throw new IllegalArgumentException("proxy nodes speak RESP2 only; leave protocol out, not " + protocol);
+        }
+    }
+
+    /** Lists the options, without secrets. */
     @Override
     public String toString() {
         return "JedisOptions[nodes=" + nodes + ", previousNodes=" + previousNodes + ", username=" + username
@@ -141,6 +219,7 @@ public record JedisOptions(
                 + (password.isEmpty() ? "none" : "hidden") + ", database=" + database + ", clientName=" + clientName
                 + ", protocol=" + protocol + ", connectTimeout=" + connectTimeout + ", proxy=" + proxy + ", keyPrefix="
                 + keyPrefix
-                + ", clusterId=" + clusterId + "]";
+                + ", clusterId=" + clusterId + ", addressLag=" + addressLag + ", sentinelUsername=" + sentinelUsername
+                + "]";
     }
 }

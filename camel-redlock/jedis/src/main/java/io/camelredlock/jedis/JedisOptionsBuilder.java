@@ -7,6 +7,7 @@ import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.RedisCredentialsProvider;
 
 /** Sets {@link JedisOptions} one by one. Not safe for use by several threads. */
 public final class JedisOptionsBuilder {
@@ -25,6 +26,10 @@ public final class JedisOptionsBuilder {
     private boolean proxy;
     private String keyPrefix = "redlock:";
     private String clusterId = "";
+    private @Nullable Duration addressLag;
+    private String sentinelUsername = "";
+    private String sentinelPassword = "";
+    private @Nullable RedisCredentialsProvider credentialsProvider;
 
     JedisOptionsBuilder() {}
 
@@ -122,8 +127,32 @@ public final class JedisOptionsBuilder {
         return this;
     }
 
+    /** See {@link JedisOptions#addressLag()}. */
+    public JedisOptionsBuilder addressLag(@Nullable Duration value) {
+        addressLag = value;
+        return this;
+    }
+
+    /** See {@link JedisOptions#sentinelUsername()}. */
+    public JedisOptionsBuilder sentinelUsername(String value) {
+        sentinelUsername = value;
+        return this;
+    }
+
+    /** See {@link JedisOptions#sentinelPassword()}. */
+    public JedisOptionsBuilder sentinelPassword(String value) {
+        sentinelPassword = value;
+        return this;
+    }
+
+    /** See {@link JedisOptions#credentialsProvider()}. */
+    public JedisOptionsBuilder credentialsProvider(@Nullable RedisCredentialsProvider value) {
+        credentialsProvider = value;
+        return this;
+    }
+
     /**
-     * The options, checked.
+     * Checks and returns the options.
      *
      * @throws IllegalArgumentException names the option and the rule, and repeats no secret
      */
@@ -142,6 +171,10 @@ public final class JedisOptionsBuilder {
                 connectTimeout,
                 proxy,
                 keyPrefix,
-                clusterId);
+                clusterId,
+                addressLag,
+                sentinelUsername,
+                sentinelPassword,
+                credentialsProvider);
     }
 }

@@ -20,8 +20,8 @@ final class ArchitectureTest {
     static final ArchRule CLASSES_ARE_FINAL = HouseRules.CLASSES_ARE_FINAL_UNLESS_MEANT_AS_A_BASE;
 
     @ArchTest
-    static final ArchRule FOLDERS_DEPEND_ONE_WAY =
-            HouseRules.foldersDependOneWay("io.camelredlock.jedis", List.of("connection", "script", "node"));
+    static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
+            "io.camelredlock.jedis", List.of("connection", "topology", "script", "node"));
 
     @ArchTest
     static final ArchRule JEDIS_KNOWS_NO_CAMEL = classes()

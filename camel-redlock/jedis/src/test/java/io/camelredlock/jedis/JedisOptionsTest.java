@@ -50,13 +50,42 @@ class JedisOptionsTest {
                 "a:1,b:1,|remove the comma",
                 "a:1,redis://A:1|twice",
                 "a:6379,redis://a|twice",
-                "a:1,rediss://a:1|twice"
+                "a:1,rediss://a:1|twice",
+                "redis-sentinel://a,b,c|name of its master",
+                "redis-sentinel://a,b,c#|name of its master",
+                "redis-sentinel://a,b,c/main|name of its master",
+                "redis-sentinel://a,rediss://b#m|name of its master",
+                "redis-sentinel://a,b/2#m|database",
+                "redis-sentinel://#m|blank",
+                "redis-sentinel://a,a:26379#m|twice",
+                "redis-sentinel://a,b#m,redis-sentinel://b,a#m|twice",
+                "a:1,b:1#m|redis-sentinel://",
+                "a:1,redis-cluster://b|alone",
+                "redis-cluster://|blank"
             })
     void anythingElseIsRefusedByNameOfTheOption(String nodes, String rule) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> JedisOptions.builder().nodes(nodes).build())
                 .withMessageContaining("nodes")
                 .withMessageContaining(rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "redis-sentinel://A, b:1,[::1]#Main|redis-sentinel://a:26379,b:1,[::1]:26379#Main",
+                "rediss-sentinel://a:1,rediss-sentinel://b:1/0#m|rediss-sentinel://a:1,b:1#m",
+                "redis+sentinel://a:1,b:1/?sentinelMasterId=m|redis-sentinel://a:1,b:1#m",
+                "redis-sentinel://a:1,b:1#m,c:1,redis-sentinel://a:1#n|redis-sentinel://a:1,b:1#m c:1 redis-sentinel://a:1#n",
+                "REDISS-CLUSTER://a,b:1/|rediss-cluster://a:6379,b:1"
+            })
+    void readsGroupsWholeOrSplitAtCommas(String typed, String entries) {
+        JedisOptions whole = JedisOptions.builder().nodes(typed).build();
+
+        assertThat(whole.nodes()).containsExactly(entries.split(" ", -1));
+        assertThat(JedisOptions.builder().nodes(typed.split(",", -1)).build()).isEqualTo(whole);
+        assertThat(JedisOptions.builder().nodes(whole.nodes()).build()).isEqualTo(whole);
     }
 
     @Test
@@ -81,9 +110,11 @@ class JedisOptionsTest {
                 "redis://me:secret@host:6379",
                 "me:secret@host:6379",
                 ":secret@host:6379",
+                "redis-sentinel://me:secret,x@host#m",
+                "redis://host:1?password=secret",
                 "redis://host:6379@secret"
             })
-    void l59_credentialsInAnAddressAreRefusedAndNotRepeated(String nodes) {
+    void refusesCredentialsWithoutRepeatingThem(String nodes) {
         assertThatIllegalArgumentException()
                 .isThrownBy(
                         () -> JedisOptions.builder().nodes("other:6379", nodes).build())
@@ -97,6 +128,7 @@ class JedisOptionsTest {
                 .nodes("host:6379")
                 .username("me")
                 .password("open-sesame")
+                .sentinelPassword("open-sesame")
                 .build();
 
         assertThat(options.toString()).contains("host:6379").contains("me").doesNotContain("open-sesame");
@@ -105,6 +137,11 @@ class JedisOptionsTest {
     @Test
     void contradictionsAreRefusedByName() {
         assertRefused(one().username("me"), "password");
+        assertRefused(one().sentinelUsername("me"), "sentinelPassword");
+        assertRefused(one().password("x").credentialsProvider(() -> null), "credentialsProvider");
+        assertRefused(one().addressLag(Duration.ofSeconds(-1)), "addressLag");
+        assertRefused(one().nodes("redis-cluster://a").database(1), "database 1");
+        assertRefused(one().nodes("redis-sentinel://a#m").proxy(true), "proxy");
         assertRefused(one().database(-1), "database -1");
         assertRefused(one().clientName("two words"), "clientName 'two words'");
         assertRefused(one().connectTimeout(Duration.ZERO), "connectTimeout");
@@ -147,7 +184,7 @@ class JedisOptionsTest {
     @Test
     void aListThatDoesNotChangeIsRefusedAsPrevious() {
         assertRefused(one().previousNodes("redis://host:6379"), "previousNodes is the same list");
-        assertRefused(one().previousNodes("rediss://host:6379,b:1"), "say the same of TLS in both");
+        assertRefused(one().previousNodes("rediss://host:6379,b:1"), "use TLS in both or in neither");
         assertRefused(one().previousNodes("a:1,a:1"), "previousNodes contains a:1 twice");
         assertRefused(one().clusterId("two\nlines"), "clusterId");
     }

@@ -2,7 +2,8 @@
 package io.camelredlock.jedis.internal.script;
 
 import io.camelredlock.jedis.JedisOptions;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.topology.NodeUri;
+import io.camelredlock.jedis.internal.topology.NodeUriParser;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -39,9 +40,6 @@ public final class ClusterId {
 
     /** The addresses as {@code host:port}, sorted. */
     public static List<String> names(List<String> nodes) {
-        return nodes.stream()
-                .map(node -> NodeAddress.parse(node).toString())
-                .sorted()
-                .toList();
+        return NodeUriParser.parse(nodes).stream().map(NodeUri::name).sorted().toList();
     }
 }
