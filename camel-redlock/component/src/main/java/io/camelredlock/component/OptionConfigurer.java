@@ -7,13 +7,15 @@ import org.apache.camel.spi.GeneratedPropertyConfigurer;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.apache.camel.support.EndpointHelper;
+import org.apache.camel.support.component.PropertyConfigurerSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the durations among the options and leaves the rest to another configurer. Camel's own configurers take a duration that
  * they cannot read for 0. Every option of type {@code long} is a duration.
  */
-class OptionConfigurer implements GeneratedPropertyConfigurer, PropertyConfigurerGetter {
+class OptionConfigurer extends PropertyConfigurerSupport
+        implements GeneratedPropertyConfigurer, PropertyConfigurerGetter {
 
     private final PropertyConfigurer setters;
     private final PropertyConfigurerGetter getters;

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.released;
+
+import static io.camelredlock.released.ApiSignatures.ABSTRACT;
+import static io.camelredlock.released.ApiSignatures.INDENT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Lease;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.core.io.ClassPathResource;
+
+/**
+ * Programs written against the last release still compile and link. {@link ApiSignatures} printed the lists from the released jars; never
+ * edit them. The test is in this module because only its class path has all five jars.
+ */
+final class ReleasedApiTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redlock-core", "redlock-jedis", "redlock-testkit", "camel-redlock"})
+    void keepsEveryReleasedMember(String jar) throws IOException {
+        assertThat(breaks(released(jar))).isEmpty();
+    }
+
+    /** The starter has no public types, but applications name its classes in {@code spring.autoconfigure.exclude}. */
+    @Test
+    void keepsTheStartersAutoConfigurations() {
+        assertThat(ImportCandidates.load(AutoConfiguration.class, null))
+                .contains(
+                        "io.camelredlock.springboot.RedlockClusterServiceAutoConfiguration",
+                        "io.camelredlock.springboot.RedlockComponentAutoConfiguration");
+    }
+
+    @Test
+    void reportsEachKindOfBreak() throws IOException {
+        String other = released("redlock-core").replace("abstract public void abandon()", "public void forsake()")
+                + "io.camelredlock.core.Gone\n";
+
+        assertThat(breaks(other))
+                .contains(
+                        Lease.class.getName() + " lost: public void forsake()",
+                        Lease.class.getName() + " needs a default for: abstract public void abandon()",
+                        "io.camelredlock.core.Gone is gone");
+    }
+
+    private static String released(String jar) throws IOException {
+        return new ClassPathResource(jar + ".txt", ReleasedApiTest.class).getContentAsString(UTF_8);
+    }
+
+    private static List<String> breaks(String list) {
+        return Stream.of(list.split("\n(?!" + INDENT + ")"))
+                .map(block -> block.lines().map(String::strip).toList())
+                .flatMap(lines -> breaks(lines.get(0), lines.subList(1, lines.size())))
+                .toList();
+    }
+
+    private static Stream<String> breaks(String type, List<String> released) {
+        ApiSignatures api;
+        try {
+            api = ApiSignatures.of(type);
+        } catch (ClassNotFoundException gone) {
+            return Stream.of(type + " is gone");
+        }
+        List<String> today = api.lines(supertype -> true);
+        Stream<String> lost = released.stream()
+                .filter(line -> !today.contains(line) && !today.contains(line.replace(ABSTRACT, "")))
+                .map(line -> type + " lost: " + line);
+        Stream<String> demanded = api.lines(ApiSignatures::isOurs).stream()
+                .filter(line ->
+                        released.contains("extensible") && line.startsWith(ABSTRACT) && !released.contains(line))
+                .map(line -> type + " needs a default for: " + line);
+        return Stream.concat(lost, demanded);
+    }
+}
