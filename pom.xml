@@ -29,7 +29,6 @@
     <module>camel-redlock/starter</module>
     <module>camel-redlock/compatibility</module>
     <module>camel-redlock/benchmarks</module>
-    <module>src-docs/spec</module>
     <module>examples/quickstart</module>
     <module>examples/failover</module>
     <module>examples/workflow</module>
@@ -54,7 +53,6 @@
     <awaitility.version>4.3.0</awaitility.version>
     <asm.version>9.10.1</asm.version>
     <archunit.version>1.4.2</archunit.version>
-    <alloy.version>6.2.0</alloy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <embedded-redis.version>0.9.1</embedded-redis.version>
     <jmh.version>1.37</jmh.version>
@@ -165,18 +163,6 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
         <version>${asm.version}</version>
-      </dependency>
-      <!-- All that it needs is inside this jar. -->
-      <dependency>
-        <groupId>org.alloytools</groupId>
-        <artifactId>org.alloytools.alloy.dist</artifactId>
-        <version>${alloy.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <!-- Only the Redis binaries inside this jar are used, so it brings nothing along. -->
       <dependency>

@@ -60,9 +60,7 @@
               <includes>
                 <include>**/HouseRules*</include>
                 <include>**/PublicApi.class</include>
-                <include>**/Model*.class</include>
-                <include>**/VirtualTime*.class</include>
-                <include>**/EventQueue*.class</include>
+                <include>**/model/*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -4,8 +4,11 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.RollingChange.Change;
-import io.camelredlock.core.RollingChange.Phase;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.simulation.scenario.RollingChange.Change;
+import io.camelredlock.core.simulation.scenario.RollingChange.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.model.VirtualTime;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

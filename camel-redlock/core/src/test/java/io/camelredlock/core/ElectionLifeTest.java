@@ -4,7 +4,8 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.core.ModelCluster.Member;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,10 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.ModelCluster.Member;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.model.ModelServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +67,6 @@ class ElectionTest {
     @Test
     void theFirstLeadsAtOnceAndC31_theFollowerKnowsWho() {
         startBoth();
-
         assertThat(a.election.isLeader()).isTrue();
         assertThat(b.election.isLeader()).isFalse();
         assertThat(a.election.leader()).contains(a.election.memberId());
@@ -79,7 +81,6 @@ class ElectionTest {
         long before = a.election.fencingToken().orElseThrow();
 
         cluster.pass(TTL.multipliedBy(100));
-
         assertThat(a.told).containsExactly("gained");
         assertThat(b.told).containsExactly("leader a");
         assertThat(a.election.fencingToken()).hasValue(before);
@@ -91,7 +92,6 @@ class ElectionTest {
 
         cluster.await(a.election.stop(CompletableFuture.completedFuture(null)));
         cluster.pass(Duration.ofMillis(10));
-
         assertThat(a.election.isLeader()).isFalse();
         assertThat(b.election.isLeader()).isTrue();
         assertThat(a.told).as("who stops is told nothing more").containsExactly("gained");

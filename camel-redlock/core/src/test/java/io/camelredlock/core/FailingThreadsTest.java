@@ -4,6 +4,9 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.internal.time.RetryingScheduler;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

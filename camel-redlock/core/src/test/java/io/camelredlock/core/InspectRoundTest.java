@@ -4,9 +4,10 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.ModelCluster.Member;
 import io.camelredlock.core.internal.acquire.InspectRound;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

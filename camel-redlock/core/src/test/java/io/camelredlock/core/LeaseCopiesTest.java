@@ -4,8 +4,10 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.ModelCluster.Member;
 import io.camelredlock.core.internal.lease.LeaseCopies;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.model.ModelServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,9 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.ModelCluster.Member;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.model.ModelNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,6 @@ class LeaseTest {
         cluster.pass(TTL.minusMillis(40)); // the allowance for drift is 1 % + 2 ms
         assertThat(lease.isValid()).isTrue();
         cluster.pass(Duration.ofMillis(10));
-
         assertThat(lease.isValid()).isFalse();
         assertThat(lease.remaining()).isZero();
         assertThat(losses).extracting(Loss::reason).containsExactly(Loss.Reason.EXPIRED);
@@ -106,7 +107,6 @@ class LeaseTest {
         a.link(0).thaw();
         a.link(1).thaw();
         cluster.pass(Duration.ofMillis(300));
-
         assertThat(losses).isEmpty();
         assertThat(lease.remaining()).isGreaterThan(Duration.ofMillis(2000));
     }
@@ -127,7 +127,6 @@ class LeaseTest {
         cluster.servers().get(0).takeBy("x", ORDERS, Duration.ofSeconds(9));
         cluster.servers().get(1).takeBy("x", ORDERS, Duration.ofSeconds(9));
         cluster.pass(Duration.ofMillis(800));
-
         assertThat(losses).extracting(Loss::reason).containsExactly(Loss.Reason.TAKEN_OVER);
         assertThat(lease.isValid()).isFalse();
     }

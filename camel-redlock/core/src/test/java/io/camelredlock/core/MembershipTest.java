@@ -3,7 +3,9 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.ModelCluster.Member;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.model.ModelServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.model.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

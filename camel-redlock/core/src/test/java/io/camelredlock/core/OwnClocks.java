@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

@@ -3,6 +3,7 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.model.ModelCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

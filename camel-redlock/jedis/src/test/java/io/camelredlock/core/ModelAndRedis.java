@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.internal.time.BootClock;
 import io.camelredlock.core.internal.time.SystemTicker;
+import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.jedis.JedisNodes;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.testkit.RedisNode;

@@ -2,6 +2,7 @@
 package io.camelredlock.core;
 
 import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.model.ModelStore;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.model;
+
+import io.camelredlock.core.Scheduler;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.random.RandomGenerator;
+
+/**
+ * What a machine at its limits does to the engine of one process: there is no thread for a callback, or no memory for a timer or a
+ * random number. It throws only while the process does something, not while the referee asks.
+ */
+public final class Exhaustion implements Executor, Scheduler, RandomGenerator {
+
+    /** Stands for any {@link Error} of the JVM; without a stack, as there are many. */
+    public static final class NoMemory extends Error {
+        private static final long serialVersionUID = 1L;
+
+        NoMemory() {
+            super("simulated: no memory, or no thread", null, false, false);
+        }
+    }
+
+    /** Stands for any exception an executor may throw. */
+    public static final class Broken extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public Broken() {
+            super("simulated: broken", null, false, false);
+        }
+    }
+
+    /** What fails. */
+    public enum Kind {
+        THREADS_WITH_ERROR,
+        THREADS_WITH_EXCEPTION,
+        THREADS_REFUSED,
+        ONE_TIMER,
+        ONE_NUMBER,
+        NOTHING
+    }
+
+    private final ClientClock clock;
+    private final RandomGenerator random;
+    private Kind kind = Kind.NOTHING;
+
+    /** {@code random}: where numbers come from otherwise. */
+    public Exhaustion(ClientClock clock, RandomGenerator random) {
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** From now on. */
+    public void set(Kind next) {
+        kind = next;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (clock.isRunning()) {
+            switch (kind) {
+                case THREADS_WITH_ERROR -> throw new NoMemory();
+                case THREADS_WITH_EXCEPTION -> throw new Broken();
+                case THREADS_REFUSED -> throw new RejectedExecutionException("simulated: no thread");
+                default -> {}
+            }
+        }
+        task.run();
+    }
+
+    @Override
+    public Timer schedule(Runnable task, long delayNanos) {
+        failOnce(Kind.ONE_TIMER);
+        return clock.schedule(task, delayNanos);
+    }
+
+    @Override
+    public long nextLong() {
+        failOnce(Kind.ONE_NUMBER);
+        return random.nextLong();
+    }
+
+    private void failOnce(Kind wanted) {
+        if (kind == wanted && clock.isRunning()) {
+            kind = Kind.NOTHING;
+            throw new NoMemory();
+        }
+    }
+}

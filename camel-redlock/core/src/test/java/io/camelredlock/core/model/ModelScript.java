@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.model;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Command;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Token;
+import io.camelredlock.core.Verb;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One run of one script on the keys of a {@link ModelServer}, step by step as the Lua files do it. */
+final class ModelScript {
+
+    /** Ordinary expiry works on a cached clock. */
+    private static final long CACHED_CLOCK_MILLIS = 2;
+
+    private static final long DAY_MILLIS = 86_400_000;
+
+    private final ModelStore store;
+    private final Command command;
+    private final long now;
+    private final long longest;
+    private final List<Resource> released = new ArrayList<>();
+    private boolean vanished;
+    private boolean changesMembers;
+
+    ModelScript(ModelStore store, Command command, long nowMillis, long longestMillis) {
+        this.store = store;
+        this.command = command;
+        this.now = nowMillis;
+        this.longest = longestMillis;
+    }
+
+    Answer run() {
+        return switch (command.verb()) {
+            case ACQUIRE -> acquire();
+            case EXTEND, MINT -> renew();
+            case HEAL -> heal();
+            case ADOPT -> adopt();
+            case RELEASE, UNDO -> release();
+            case INSPECT -> inspect();
+            case VERIFY -> verify();
+            case FORCE -> force();
+            case STAND -> stand();
+        };
+    }
+
+    /** The resources whose release is told. */
+    List<Resource> released() {
+        return released;
+    }
+
+    /** Whether a grant of one of the resources was gone before its time. */
+    boolean isVanished() {
+        return vanished;
+    }
+
+    private Answer acquire() {
+        Answer refusal = garbled(false);
+        if (refusal == null) {
+            command.resources().forEach(this::cut);
+            refusal = held(token(), command.resources());
+        }
+        if (refusal != null) {
+            return refusal;
+        }
+        for (int i = 0; i < command.resources().size(); i++) {
+            if (own(command.resources().get(i)) == null) {
+                grant(i, minted(i));
+            }
+        }
+        noticeVanished();
+        return Answer.granted(counters());
+    }
+
+    /** A clock that was set back leaves a grant more time than anybody may hold. */
+    private void cut(Resource resource) {
+        ModelStore.Own own = own(resource);
+        ModelStore.Meta meta = store.meta(resource);
+        long latest = now + longest;
+        if (own != null && !own.token().equals(token()) && Math.min(own.endMillis(), meta.endMillis()) > latest) {
+            store.put(resource, new ModelStore.Own(own.token(), latest));
+            store.put(resource, new ModelStore.Meta(meta.counter(), meta.member(), latest, meta.vanishedMillis()));
+        }
+    }
+
+    private Answer heal() {
+        Answer garbled = garbled(true);
+        Answer refusal = garbled == null ? held(token(), command.resources()) : garbled;
+        return refusal == null ? keep(false) : refusal;
+    }
+
+    private Answer adopt() {
+        Answer lost = lost(command.tokens().subList(1, command.tokens().size()));
+        Answer refusal = lost == null ? garbled(false) : lost;
+        return refusal == null ? Answer.granted(keep(true).fences()) : refusal;
+    }
+
+    private Answer renew() {
+        boolean mints = command.verb() == Verb.MINT;
+        Answer lost = lost(command.tokens());
+        Answer refusal = lost == null ? garbled(!mints) : lost;
+        return refusal == null ? keep(mints) : refusal;
+    }
+
+    /** The refusal if a counter, or a floor that would become one, is no number that this node's clock can explain (S-F1). */
+    private @Nullable Answer garbled(boolean floors) {
+        long limit = (now + DAY_MILLIS) * 1024;
+        for (int i = 0; i < command.fences().size(); i++) {
+            long counter = store.meta(command.resources().get(i)).counter();
+            if (counter > limit || floors && command.fences().get(i) > limit) {
+                return Answer.ineligible(
+                        "the fencing counter of " + command.resources().get(i) + " is out of range");
+            }
+        }
+        return null;
+    }
+
+    private Answer keep(boolean mints) {
+        for (int i = 0; i < command.resources().size(); i++) {
+            long before = store.meta(command.resources().get(i)).counter();
+            long floor = i < command.fences().size() ? command.fences().get(i) : 0;
+            grant(i, mints ? minted(i) : Math.max(before, floor));
+        }
+        noticeVanished();
+        return Answer.ok(counters());
+    }
+
+    private Answer inspect() {
+        noticeVanished();
+        Answer held = held("", command.resources());
+        return held == null ? Answer.ok(List.of()) : held;
+    }
+
+    private boolean isGiven(Resource resource) {
+        ModelStore.Own own = own(resource);
+        return own != null && (command.tokens().isEmpty() || command.tokens().contains(new Token(own.name())));
+    }
+
+    private Answer verify() {
+        Answer lost = lost(command.tokens());
+        noticeVanished();
+        return lost == null ? Answer.ok(List.of()) : lost;
+    }
+
+    private Answer force() {
+        List<Resource> given =
+                command.resources().stream().filter(this::isGiven).toList();
+        Answer removed = held("", given);
+        Answer held = held("", command.resources());
+        given.forEach(this::remove);
+        noticeVanished();
+        if (removed != null) {
+            return Answer.removed(removed.remainingMillis(), removed.holder());
+        }
+        return held == null ? Answer.lost(Answer.ABSENT) : held;
+    }
+
+    private void remove(Resource resource) {
+        ModelStore.Own own = Objects.requireNonNull(own(resource));
+        ModelStore.Meta meta = store.meta(resource);
+        store.remove(resource);
+        released.add(resource);
+        long latest = now + longest;
+        long expiry = Math.min(own.endMillis(), latest); // which clients that are not ours do not note
+        long end = expiry > meta.endMillis() + CACHED_CLOCK_MILLIS ? expiry : meta.endMillis();
+        long gone = Math.min(Math.max(meta.vanishedMillis(), end), latest);
+        store.put(resource, new ModelStore.Meta(meta.counter(), meta.member(), meta.endMillis(), gone));
+        store.force(resource, own.token());
+    }
+
+    private Answer stand() {
+        if (command.ttlMillis() > 0 && !command.member().isEmpty()) {
+            changesMembers = store.members().put(command.member(), now + command.ttlMillis()) == null;
+        } else {
+            changesMembers = store.members().remove(command.member()) != null;
+        }
+        return Answer.standing(store.standing(now, 3 * longest));
+    }
+
+    /** Whether somebody joined or left. */
+    boolean changesMembers() {
+        return changesMembers;
+    }
+
+    private Answer release() {
+        boolean all = true;
+        boolean other = false;
+        for (Resource resource : command.resources()) {
+            ModelStore.Own own = own(resource);
+            boolean ours = isOneOf(command.tokens(), own);
+            all &= ours;
+            other |= !ours && own != null;
+            if (ours) {
+                forgetGrant(resource);
+            }
+        }
+        noticeVanished();
+        return all ? Answer.ok(List.of()) : Answer.lost(other ? Answer.OTHER : Answer.ABSENT);
+    }
+
+    private void forgetGrant(Resource resource) {
+        ModelStore.Meta meta = store.meta(resource);
+        store.remove(resource);
+        store.put(resource, new ModelStore.Meta(meta.counter(), "", 0, meta.vanishedMillis()));
+        released.add(resource);
+    }
+
+    private @Nullable Answer held(String token, List<Resource> resources) {
+        ModelStore.Own longestHeld = null;
+        ModelStore.Meta beside = ModelStore.Meta.NONE;
+        for (Resource resource : resources) {
+            ModelStore.Own own = own(resource);
+            boolean blocks = own != null && !own.token().equals(token);
+            boolean isLonger = own != null && (longestHeld == null || own.endMillis() > longestHeld.endMillis());
+            if (blocks && isLonger) {
+                longestHeld = own;
+                beside = store.meta(resource);
+            }
+        }
+        if (longestHeld == null) {
+            return null;
+        }
+        noticeVanished();
+        boolean isCurrent = beside.endMillis() + CACHED_CLOCK_MILLIS >= now;
+        String grant = command.verb() == Verb.INSPECT ? longestHeld.name() : "";
+        return Answer.held(new Answer.Present(isCurrent ? beside.member() : "", longestHeld.endMillis() - now, grant));
+    }
+
+    private @Nullable Answer lost(List<Token> tokens) {
+        List<Resource> missing = new ArrayList<>(command.resources());
+        missing.removeIf(resource -> isOneOf(tokens, own(resource)));
+        if (missing.isEmpty()) {
+            return null;
+        }
+        noticeVanished();
+        if (missing.stream().anyMatch(resource -> tokens.contains(new Token(store.forced(resource))))) {
+            return Answer.lost(Answer.FORCED);
+        }
+        boolean other = missing.stream().anyMatch(resource -> own(resource) != null);
+        return Answer.lost(other ? Answer.OTHER : Answer.ABSENT);
+    }
+
+    private static boolean isOneOf(List<Token> tokens, ModelStore.@Nullable Own own) {
+        return own != null && tokens.contains(new Token(own.token()));
+    }
+
+    /** If the key is absent, records when the vanished grant should have ended (S-T3). Never shortens the token's own key. */
+    private void grant(int index, long counter) {
+        Resource resource = command.resources().get(index);
+        ModelStore.Meta meta = store.meta(resource);
+        ModelStore.Own own = own(resource);
+        boolean absent = own == null;
+        long kept = own != null && own.token().equals(token()) ? own.endMillis() : 0;
+        long end = Math.max(now + command.ttlMillis(), kept);
+        store.put(resource, new ModelStore.Own(token(), end));
+        long gone = absent ? Math.max(meta.vanishedMillis(), meta.endMillis()) : meta.vanishedMillis();
+        store.put(resource, new ModelStore.Meta(counter, command.member(), end, Math.min(gone, now + longest)));
+    }
+
+    private void noticeVanished() {
+        vanished = false;
+        for (Resource resource : command.resources()) {
+            vanished |= store.meta(resource).vanishedMillis() > now + CACHED_CLOCK_MILLIS;
+        }
+    }
+
+    /** S-F1: one more, and at least the proposal, whose time part is kept near the clock. */
+    private long minted(int index) {
+        long before = store.meta(command.resources().get(index)).counter();
+        if (command.fences().isEmpty()) {
+            return before;
+        }
+        long slack = longest / 8;
+        long proposal = Math.max(command.fences().get(index), (now - slack) * 1024);
+        return Math.max(before + 1, Math.min(proposal, (now + slack) * 1024 + 1023));
+    }
+
+    private List<Long> counters() {
+        if (command.fences().isEmpty()) {
+            return List.of();
+        }
+        List<Long> counters = new ArrayList<>();
+        for (Resource resource : command.resources()) {
+            counters.add(store.meta(resource).counter());
+        }
+        return counters;
+    }
+
+    private ModelStore.@Nullable Own own(Resource resource) {
+        return store.own(resource, now);
+    }
+
+    private String token() {
+        return command.tokens().get(0).value();
+    }
+}

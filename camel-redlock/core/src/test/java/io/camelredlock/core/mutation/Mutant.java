@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.mutation;
+
+/** One place of the code put wrong, on purpose, and what must notice: simulation in that mode, or a test. */
+enum Mutant {
+    TOKEN_REUSED(
+            "Cluster",
+            "return Tokens.next(environment.random());",
+            "return new Token(String.format(\"%032x\", hashCode()));",
+            "CLASSIC"),
+    QUORUM_OF_HALF(
+            "Quorum", "return list.cardinality() / 2 + 1;", "return Math.max(1, list.cardinality() / 2);", "CLASSIC"),
+    NEW_LIST_ALONE_DECIDES(
+            "Quorum",
+            "for (BitSet list : lists) {",
+            "for (BitSet list : lists.subList(0, 1)) {",
+            "RollingChangeTest#nobodyHoldsTwiceWhileANodeIsReplaced"),
+    DRIFT_IGNORED("Validity", "ttl.minus(drift).toNanos()", "ttl.toNanos()", "CLASSIC"),
+    VALIDITY_FROM_THE_REPLY(
+            "ExtensionRound",
+            "Validity.later(lease.deadline(), validity.deadline(start))",
+            "Validity.later(lease.deadline(), validity.deadline(cluster.now()))",
+            "CLASSIC"),
+    SHORTER_TTL_COUNTS_WHEN_ANSWERED(
+            "ExtensionRound",
+            "lease.moveDeadline(Validity.earlier(lease.deadline(), validity.deadline(start)));",
+            "",
+            "LeaseTest#aShorterTtlTakesEffectAtOnceWhateverTheNodesAnswer"),
+    LATE_SUCCESS_REVIVES("ExtensionRound", "lease.noticeExpiry();", "", "CLASSIC"),
+    RELEASE_STOPS_AT_A_QUORUM(
+            "Releaser",
+            "if (!copies.wasIssued(node)) {",
+            "if (!copies.wasIssued(node) || node >= cluster.size() / 2 + 1) {",
+            "QuorumTest#l31_nodesThatFellSilentAreReleasedToo"),
+    NO_WAIT("TakeoverRule", "if (quorum.isReachedBy(evident(grants))) {", "if (waitNanos > 0) {", "GUARDED"),
+    WAIT_ENDED_EARLY(
+            "TakeoverRule",
+            "long end = lastGrantNanos + waitNanos;",
+            "long end = lastGrantNanos + waitNanos / 2;",
+            "STRICT"),
+    NO_CONFIRMING_ROUND(
+            "TakeoverWait",
+            "        lease.mint()\n",
+            "        if (!over) {\n            hold(new FencingAgreement(lease.fences(), new java.util.BitSet()));\n"
+                    + "            return;\n        }\n        lease.mint()\n",
+            "TakeoverTest#theTokenIsMintedAfterTheWaitSoThatNobodyHasAHigherOne"),
+    CLOCK_GUARD_OFF(
+            "ClockSkewDetector",
+            "if (!outOfSight && !steppedBack && spread() <= toleranceNanos) {",
+            "if (toleranceNanos > 0) {",
+            "GUARDED"),
+    PROCESSES_START_RIGHT_AFTER_A_STEP(
+            "Faults", "quietUntil = time.nanos() + windowNanos;", "quietUntil = time.nanos();", "GUARDED"),
+    VANISHED_KEYS_IGNORED(
+            "NodeHistory",
+            "if (shown.vanished() || vanished && isWithinWindow(vanishedNanos, atNanos)) {",
+            "if (atNanos < 0) {",
+            "GUARDED"),
+    VANISHED_KEYS_FORGOTTEN_BY_RELEASE(
+            "ModelScript",
+            "new ModelStore.Meta(meta.counter(), \"\", 0, meta.vanishedMillis())",
+            "new ModelStore.Meta(meta.counter(), \"\", 0, 0)",
+            "GUARDED"),
+    NEW_MEMORY_TAKEN_FOR_OLD(
+            "NodeHistory",
+            "if (!Incarnations.isContinuedBy(known, incarnation)) {",
+            "if (!Incarnations.isKnown(known)) {",
+            "GUARDED"),
+    REWOUND_GRANTS_COUNT(
+            "LeaseCopies",
+            "if (!Incarnations.isContinuedBy(memories[node], memory)) {",
+            "if (memories.length == 0) {",
+            "LeaseCopiesTest#aNodeThatCameBackWithOldKeysIsHealed"),
+    HEALED_NODES_VOTE_AT_ONCE(
+            "LeaseCopies",
+            "            provisional.set(node);",
+            "            full.set(node);",
+            "LeaseCopiesTest#aHealedNodeHasNoVoteBeforeARoundThatBeganLaterMadeItFull"),
+    GIVER_GOES_ON_HOLDING("Extender", "lease.end(Losses.of(Loss.Reason.HANDED_OVER, \"\"));", "", "CLASSIC"),
+    ADOPTER_KEEPS_THE_GIVERS_FENCING_TOKEN(
+            "AdoptRound",
+            "result.complete(grants.hold(fence, copies()));",
+            "result.complete(grants.hold(new FencingAgreement(handover.resources().stream().map(Handover.Held::fence).toList(),"
+                    + " fence.settled()), copies()));",
+            "CLASSIC"),
+    ADOPTED_FROM_ANOTHER_MEMORY(
+            "AdoptRound",
+            "return Votes.ifKept(vote, share(node)",
+            "return Votes.ifKept(vote, cluster.size() > 0 || share(node)",
+            "AdoptRoundTest#aNodeThatForgotTheLeaseDoesNotCountEvenIfItShowsItAgain"),
+    LOWEST_COUNTER_IS_THE_TOKEN(
+            "FencingAgreement",
+            "Math.max(one.get(i), other.get(i))",
+            "Math.min(one.get(i), other.get(i))",
+            "FencingTest#unequalCountersAreRaisedBeforeTheLeaseIsHeld"),
+    UNEQUAL_COUNTERS_NOT_RAISED(
+            "FencingRound",
+            "if (cluster.quorum().isReachedBy(fence.settled())) {",
+            "if (cluster.size() > 0) {",
+            "FencingTest#unequalCountersAreRaisedBeforeTheLeaseIsHeld"),
+    ANY_WALL_CLOCK_BELIEVED("ModelScript", "Math.min(proposal, (now + slack) * 1024 + 1023)", "proposal", "STRICT"),
+    STEP_UNDONE_UNSEEN(
+            "ClockSkewDetector",
+            "!outOfSight && !steppedBack && spread()",
+            "!outOfSight && spread()",
+            "NodeHistoryTest#aStepThatOnlyASlowAnswerShowedWasUndoneIfTheNextQuickOneShowsNone"),
+    TWO_REASONS_FOR_ONE_END(
+            "LeaseDeadline",
+            "if (loss.compareAndSet(null, why)) {",
+            "if (loss.get() == null) {\n            loss.set(why);",
+            "InterleavingTest#aReleaseAndAnExpiryAgreeOnOneReason"),
+    TWO_THREADS_IN_ONE_SERIAL(
+            "InlineSerialExecutor",
+            "if (waiting.getAndIncrement() == 0) {",
+            "boolean idle = waiting.get() == 0;\n        waiting.incrementAndGet();\n        if (idle) {",
+            "InterleavingTest#tasksOfOneSerialNeverOverlapAndNoneIsForgotten"),
+    HANDED_OVER_THOUGH_RELEASED(
+            "Extender",
+            "if (ended != null && ended.reason() != Loss.Reason.HANDED_OVER) {",
+            "if (ended == null) {",
+            "InterleavingTest#whatWasHandedOverIsNotReleasedByItsGiver"),
+    NODES_THAT_DID_NOT_COUNT_FOR_THE_GIVER_COUNT(
+            "AdoptRound",
+            "        granted.and(full);\n",
+            "",
+            "AdoptRoundTest#aNodeThatDidNotCountForTheGiverDoesNotCountForTheAdopter"),
+    OUTDATED_HEAL_COUNTS(
+            "LeaseCopies",
+            " && token(node).equals(under)",
+            "",
+            "LeaseCopiesTest#theLateAnswerOfAHealSaysNothingOnceAnotherHealIsOnItsWay"),
+    HEALED_AFTER_THE_END(
+            "Healer",
+            " || lease.ended() != null) {\n                return null;",
+            ") {\n                return null;",
+            "NothingBehindReleaseTest#nothingIsSentForALeaseOnceItIsHandedOver"),
+    SECOND_LOOK_IGNORES_CHANGED_DATA(
+            "ClockRecheck",
+            "return Votes.ifKept(vote, grants.isStill(node, vote.answer()));",
+            "return vote;",
+            "AcquireAttemptTest#aGrantThatCameBackFromDiskBeforeTheSecondLookCountsForNothing"),
+    EARLY_TIMER_ENDS_THE_WAIT(
+            "TakeoverWait",
+            "if (leftNanos() > 0) {",
+            "if (over) {",
+            "AcquireAttemptTest#aTimerThatFiresEarlyEndsNoWait"),
+    UNCOUNTED_NODES_RAISED_AFTER_THE_WAIT(
+            "TakeoverWait",
+            "node -> counted.get(node) ? raise(node, fence) : null,",
+            "node -> raise(node, fence),",
+            "AcquireAttemptTest#afterTheWaitOnlyNodesThatCountedMayAgreeOnTheToken"),
+    TOO_LATE_AFTER_THE_RAISE(
+            "AcquireAttempt",
+            "if (agreed && !told && !grants.isTooLate()) {",
+            "if (agreed && !told) {",
+            "AcquireAttemptTest#aPauseWhileTheTokenIsRaisedMayLastLongerThanTheLease"),
+    LAST_SECOND_OF_A_VANISHED_KEY_IGNORED(
+            "ModelScript",
+            "vanishedMillis() > now + CACHED_CLOCK_MILLIS;",
+            "vanishedMillis() > now + 1_000;",
+            "AcquireAttemptTest#aKeyThatVanishedShortlyBeforeItsEndIsWaitedFor"),
+    WRONG_CLOCKS_COUNT(
+            "NodeClocks",
+            "return offMillis > slack ||",
+            "return slack < 0 ||",
+            "WrongClockTest#tokensGrowThoughTheNodeWithTheWrongClockLeavesAndAnotherForgets"),
+    EARLY_TIMER_ENDS_AN_ACQUISITION(
+            "AcquireLoop",
+            "if (!isOutOfTime()) {",
+            "if (attempts < 0) {",
+            "EarlyTimersTest#whoWaitsForALockWaitsForTheWholeTimeout"),
+    CALLBACK_WITHOUT_A_THREAD_DROPPED(
+            "ListenerCall",
+            "            callback.retry();\n",
+            "",
+            "FailingThreadsTest#aLossIsToldAsSoonAsThereIsAThreadAndTheMemberCompetesAgain"),
+    LISTENER_ADDED_AT_THE_END_FORGOTTEN(
+            "LossEvents",
+            "past = loss;",
+            "past = null;",
+            "InterleavingTest#aLeaseThatIsOverStaysSoAndItsListenerIsToldOnce");
+
+    private final String file;
+    private final String before;
+    private final String after;
+    private final String noticedBy;
+
+    Mutant(String file, String before, String after, String noticedBy) {
+        this.file = file;
+        this.before = before;
+        this.after = after;
+        this.noticedBy = noticedBy;
+    }
+
+    String file() {
+        return file + ".java";
+    }
+
+    /** The mode of takeover, or {@code Class#method} of the test. */
+    String noticedBy() {
+        return noticedBy;
+    }
+
+    /** The source with the mutation; fails if it has changed so that the place cannot be found any more. */
+    String mutate(String source) {
+        int at = source.indexOf(before);
+        if (at < 0 || source.indexOf(before, at + 1) >= 0) {
+            throw new IllegalStateException(file() + " must contain once: " + before);
+        }
+        return source.replace(before, after);
+    }
+}

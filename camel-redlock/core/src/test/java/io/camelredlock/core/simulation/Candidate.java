@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation;
+
+import io.camelredlock.core.ElectionListener;
+import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.Loss;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.Exhaustion;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Takes part in an election, leaves it now and then, in order or not, and comes back. */
+final class Candidate implements SimulatedClient.Work, ElectionListener {
+
+    static final Resource LEADERSHIP = Resource.leadership("boss");
+
+    private final SimulatedClient process;
+    private final SplittableRandom random;
+    private final LeaderElection election;
+    private long steps = -1;
+    private long lastToken;
+    private int terms;
+    private boolean isTold;
+    private long forcedToken;
+    private boolean away;
+    private boolean last;
+    private boolean hasLed;
+
+    Candidate(SimulatedClient process) {
+        this.process = process;
+        this.random = process.world().random();
+        this.election = process.redlock().election(LEADERSHIP.name(), this);
+        process.world().referee().watch(this);
+    }
+
+    ClientClock clock() {
+        return process.clock();
+    }
+
+    String memberId() {
+        return election.memberId();
+    }
+
+    @Override
+    public void begin() {
+        away = false;
+        termIsOver();
+        election.start();
+        if (last) {
+            leaveWhenLeading();
+        } else {
+            process.later(this::change, 10_000);
+        }
+    }
+
+    private void change() {
+        if (last) {
+            return;
+        }
+        away = true;
+        isTold = false; // it is not told of the end of what it ends itself
+        switch (random.nextInt(3)) {
+            case 0 ->
+                process.ask("an orderly stop", Duration.ofSeconds(1), () -> election.stop(drained()))
+                        .whenComplete((left, failure) -> comeBack());
+            case 1 ->
+                process.ask("a disabling", Duration.ofSeconds(1), () -> election.disable(drained()))
+                        .whenComplete((left, failure) -> comeBack());
+            default -> {
+                election.abandon();
+                comeBack();
+            }
+        }
+    }
+
+    /** Work that ends within a second. */
+    private CompletableFuture<Void> drained() {
+        CompletableFuture<Void> drained = new CompletableFuture<>();
+        process.later(() -> drained.complete(null), 1_000);
+        return drained;
+    }
+
+    private void comeBack() {
+        process.later(this::begin, 500);
+    }
+
+    /** The term that it leads since it was last asked; null if none. */
+    @Nullable
+    Claim newTerm() {
+        if (steps == clock().steps()) {
+            return null; // it has done nothing since
+        }
+        steps = clock().steps();
+        long token = leadingToken();
+        if (token == 0 || token == lastToken) {
+            return null;
+        }
+        lastToken = token;
+        return new Leadership(token);
+    }
+
+    /** The next term is another one even if its token is the same, as it can be where counters were lost and clocks stepped. */
+    private void termIsOver() {
+        terms++;
+        lastToken = 0;
+    }
+
+    private long leadingToken() {
+        return election.fencingToken().orElse(0);
+    }
+
+    @Override
+    public void gained(LeaderElection by) {
+        if (by.isLeader()) { // otherwise it is told late, and of a term that may have ended because we left
+            if (isTold) {
+                process.world().referee().report(memberId() + " was not told that it had lost the leadership");
+            }
+            isTold = true;
+        }
+        throwMaybe();
+    }
+
+    @Override
+    public void lost(LeaderElection by, Loss loss) {
+        isTold = false;
+        forcedToken = loss.reason() == Loss.Reason.FORCE_RELEASED ? lastToken : forcedToken;
+        if (leadingToken() != lastToken) { // otherwise it is told late, when it leads again
+            termIsOver();
+        }
+        throwMaybe();
+    }
+
+    @Override
+    public void leaderChanged(LeaderElection by, Optional<String> leader) {
+        throwMaybe();
+    }
+
+    private void throwMaybe() {
+        if (process.world().extras().contains(Extra.NO_THREADS)) {
+            throw new Exhaustion.Broken();
+        }
+    }
+
+    @Override
+    public void wantOnceMore() {
+        last = true;
+        if (!away) { // otherwise it comes back when its work has ended
+            leaveWhenLeading();
+        }
+    }
+
+    /** Each leads once and makes room for the next. */
+    private void leaveWhenLeading() {
+        if (isTold && election.isLeader()) {
+            hasLed = true;
+            isTold = false;
+            election.stop(CompletableFuture.completedFuture(null));
+        } else {
+            process.later(this::leaveWhenLeading, 100);
+        }
+    }
+
+    @Override
+    public String missing() {
+        return !last || hasLed ? "" : memberId() + " did not lead, or was not told; leader: " + election.leader();
+    }
+
+    /** One term. */
+    private final class Leadership implements Claim {
+        private final long token;
+        private final int term = terms;
+
+        Leadership(long token) {
+            this.token = token;
+        }
+
+        @Override
+        public Map<Resource, Long> tokens() {
+            return Map.of(LEADERSHIP, token);
+        }
+
+        @Override
+        public boolean isValid() {
+            return term == terms && leadingToken() == token;
+        }
+
+        @Override
+        public Duration remaining() {
+            return isValid() ? election.remaining() : Duration.ZERO;
+        }
+
+        @Override
+        public boolean isForced() {
+            return forcedToken == token;
+        }
+    }
+}

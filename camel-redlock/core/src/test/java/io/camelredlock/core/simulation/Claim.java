@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Loss;
+import io.camelredlock.core.Resource;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What a process holds, as its user is told: a lease, or a term of leadership. */
+public interface Claim {
+
+    /** The fencing token of each resource. */
+    Map<Resource, Long> tokens();
+
+    boolean isValid();
+
+    Duration remaining();
+
+    /** Whether it ended because an operator removed it. */
+    boolean isForced();
+
+    static Claim of(Lease lease) {
+        return new OfLease(
+                lease, lease.resources().stream().collect(Collectors.toMap(Resource::lock, lease::fencingToken)));
+    }
+
+    /** A lease on locks. */
+    record OfLease(Lease lease, Map<Resource, Long> tokens) implements Claim {
+
+        @Override
+        public boolean isValid() {
+            return lease.isValid();
+        }
+
+        @Override
+        public Duration remaining() {
+            return lease.remaining();
+        }
+
+        @Override
+        public boolean isForced() {
+            return lease.loss()
+                    .filter(loss -> loss.reason() == Loss.Reason.FORCE_RELEASED)
+                    .isPresent();
+        }
+    }
+}

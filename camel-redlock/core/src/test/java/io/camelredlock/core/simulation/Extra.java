@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation;
+
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * What a {@link Simulation} may have beside the faults that every schedule has. Each is drawn for one schedule in eight, from a
+ * random source of its own: the other faults stay as frequent as they are without it.
+ */
+enum Extra {
+    /** Two, four or six nodes. */
+    EVEN_NODES,
+    /** Two locks, which processes want one by one or both in one lease. */
+    SEVERAL_RESOURCES,
+    /** Some processes elect a leader. */
+    ELECTION,
+    /** An operator removes by force what others hold. */
+    OPERATOR,
+    /** Connections stall and are replaced; what was sent on the old one arrives behind what the new one brings. */
+    LATE_COMMANDS,
+    /** The clocks of a minority of nodes are constantly wrong. */
+    WRONG_CLOCK,
+    /** A minority of nodes keeps a fencing counter that no clock explains. */
+    GARBAGE_COUNTER,
+    /** The executor for callbacks throws for a while, and listeners and metrics throw whenever they are called. */
+    NO_THREADS,
+    /** The random source or the timers throw once. */
+    ONE_ERROR;
+
+    private static final int ONE_IN = 8;
+
+    /** Those of the schedule of this seed, among these. */
+    static Set<Extra> draw(long seed, Set<Extra> from) {
+        SplittableRandom random = new SplittableRandom(31 * seed);
+        Set<Extra> drawn = EnumSet.noneOf(Extra.class);
+        for (Extra extra : values()) {
+            if (random.nextInt(ONE_IN) == 0 && from.contains(extra)) {
+                drawn.add(extra);
+            }
+        }
+        return drawn;
+    }
+}

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.simulation.Figures.Figure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the lock, keeps it for a while, releases it, hands it over, or does nothing, again and again; and adopts what it is sent.
+ */
+final class LockUser implements SimulatedClient.Work {
+
+    static final Resource LOCK = Resource.lock("lock");
+    static final Resource OTHER_LOCK = Resource.lock("other");
+
+    private final SimulatedClient process;
+    private final SimulatedClient.World world;
+    private final SplittableRandom random;
+    private final Duration ttl;
+    private final LeaseRequest request;
+    private final boolean holdsOne;
+    private final boolean extendsOften;
+    private final List<Lease> held = new ArrayList<>();
+    private boolean last;
+    private String missing = "";
+
+    /** {@code locks}: what it always asks for. */
+    LockUser(SimulatedClient process, List<Resource> locks) {
+        this.process = process;
+        this.world = process.world();
+        this.random = world.random();
+        RedlockOptions options = process.redlock().options();
+        this.ttl = options.ttl();
+        this.request =
+                process.redlock().request(locks.stream().map(Resource::name).toArray(String[]::new));
+        // a removed lease could live on beside the next one, and an engine goes through its leases in no certain order
+        this.holdsOne = options.takeover() == Takeover.CLASSIC && world.extras().contains(Extra.OPERATOR);
+        this.extendsOften = world.extras().contains(Extra.LATE_COMMANDS);
+    }
+
+    @Override
+    public void begin() {
+        if (last) {
+            return;
+        }
+        LeaseRequest next = request.timeout(
+                        random.nextInt(4) == 0 ? Duration.ZERO : ttl.multipliedBy(random.nextInt(1, 8)))
+                .autoExtend(random.nextBoolean());
+        acquire(next).whenComplete((lease, failure) -> {
+            if (failure != null || lease.isEmpty()) {
+                process.later(this::begin, 500);
+            } else {
+                process.links()
+                        .forEach(link -> link.noteLate(() -> world.figures().count(Figure.LATE_GRANTS)));
+                hold(lease.get(), () -> process.later(this::begin, 500));
+            }
+        });
+    }
+
+    private CompletionStage<Optional<Lease>> acquire(LeaseRequest next) {
+        return process.ask(
+                "an acquisition", next.timeout(), () -> process.redlock().acquireAsync(next));
+    }
+
+    @Override
+    public void adopt(String handover, List<String> locks) {
+        if (last
+                || !locks.equals(
+                        request.resources().stream().map(Resource::name).toList())) {
+            return;
+        }
+        process.ask(
+                        "an adoption",
+                        Duration.ZERO,
+                        () -> process.redlock().adoptAsync(handover, as -> as.autoExtend(random.nextBoolean())))
+                .whenComplete((lease, failure) -> {
+                    world.figures().count(failure == null ? Figure.ADOPTIONS : Figure.REFUSED_ADOPTIONS);
+                    if (failure == null) {
+                        hold(lease, () -> {});
+                    }
+                });
+    }
+
+    private void hold(Lease lease, Runnable next) {
+        world.figures().add(Figure.SECOND_ROUNDS, process.secondRounds().hadOne() ? 1 : 0);
+        world.referee().granted(Claim.of(lease), process.clock(), memberId());
+        held.removeIf(past -> !past.isValid());
+        held.add(lease);
+        if (last) {
+            lease.releaseAsync();
+        } else {
+            process.later(() -> goOn(lease, next), (int) ttl.multipliedBy(2).toMillis());
+        }
+    }
+
+    private String memberId() {
+        return process.redlock().options().memberId();
+    }
+
+    private void goOn(Lease lease, Runnable next) {
+        // many extensions, where an early one may arrive behind a later one
+        switch (random.nextInt(holdsOne ? 2 : 0, extendsOften ? 20 : 8)) {
+            case 0 -> next.run(); // it is left to itself
+            case 1 -> handOver(lease, next);
+            case 2, 3, 4, 5 -> release(lease, next);
+            default -> extend(lease, next);
+        }
+    }
+
+    private void release(Lease lease, Runnable next) {
+        process.ask("a release", Duration.ZERO, lease::releaseAsync);
+        next.run();
+    }
+
+    private void extend(Lease lease, Runnable next) {
+        process.ask("an extension", Duration.ZERO, () -> lease.extendAsync(asLongOrShorter()))
+                .whenComplete((left, failure) -> process.later(() -> goOn(lease, next), 500));
+        pauseMaybe(); // the answers are there when it wakes, and may be too late
+    }
+
+    private void pauseMaybe() {
+        if (!last && random.nextInt(3) == 0) {
+            process.pause(Duration.ofNanos(random.nextLong(2 * ttl.toNanos())));
+        }
+    }
+
+    private void handOver(Lease lease, Runnable next) {
+        process.ask("a hand-over", Duration.ZERO, () -> lease.handoverAsync(asLongOrShorter()))
+                .whenComplete((handover, failure) -> {
+                    if (failure == null) {
+                        world.post()
+                                .send(
+                                        handover,
+                                        request.resources().stream()
+                                                .map(Resource::name)
+                                                .toList());
+                    }
+                    pauseMaybe();
+                    next.run();
+                });
+    }
+
+    private Duration asLongOrShorter() {
+        long shorter = random.nextLong(ttl.toMillis() * (extendsOften ? 8 : 5) / 10);
+        return random.nextBoolean() ? ttl : ttl.minusMillis(shorter);
+    }
+
+    @Override
+    public void wantOnceMore() {
+        last = true;
+        missing = memberId() + " did not get " + request.resources();
+        held.forEach(Lease::releaseAsync);
+        wantAgain();
+    }
+
+    private void wantAgain() {
+        acquire(request.timeout(LeaseRequest.FOREVER)).whenComplete(this::gotLast);
+    }
+
+    private void gotLast(@Nullable Optional<Lease> lease, @Nullable Throwable failure) {
+        if (lease != null && lease.isPresent()) {
+            missing = "";
+            hold(lease.get(), () -> {});
+        } else {
+            missing = memberId() + " did not get " + request.resources() + ": " + failure;
+            process.later(this::wantAgain, 500);
+        }
+    }
+
+    @Override
+    public String missing() {
+        return missing;
+    }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation;
+
+import io.camelredlock.core.Environment;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.Exhaustion;
+import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** One process of a {@link Simulation}: its clock, its connections, its engine, and what it does with that. */
+final class SimulatedClient {
+
+    /** The messages of a healthy network take up to 0.2 ms. */
+    private static final int SHORT_NANOS = 200_000;
+
+    private final World world;
+    private final SplittableRandom random;
+    private final ClientClock clock;
+    private final Exhaustion exhaustion;
+    private final List<ModelNode> links;
+    private final SecondRounds secondRounds = new SecondRounds();
+    private final Redlock redlock;
+    private final Function<SimulatedClient, Work> working;
+    private final Work work;
+
+    /** What a process does. */
+    interface Work {
+
+        void begin();
+
+        /** Nothing goes wrong any more: it gives back what it holds, and wants to hold once more. */
+        void wantOnceMore();
+
+        /** What it wanted and has not got; empty if nothing. */
+        String missing();
+
+        /** Somebody's lease on these locks comes, for the first time or not. */
+        default void adopt(String handover, List<String> locks) {}
+    }
+
+    /** What all processes of a simulation share. */
+    record World(
+            VirtualTime time,
+            SplittableRandom random,
+            List<ModelServer> servers,
+            Referee referee,
+            Figures figures,
+            Post post,
+            Answers answers,
+            Set<Extra> extras) {}
+
+    /** {@code wallOff}: how wrong its wall clock is. */
+    SimulatedClient(World world, RedlockOptions options, Duration wallOff, Function<SimulatedClient, Work> working) {
+        this.world = world;
+        this.random = world.random();
+        double rate = (random.nextDouble() - 0.5) * (random.nextBoolean() ? 0.008 : 0.001);
+        clock = new ClientClock(world.time(), 1 + rate, wallOff);
+        exhaustion = new Exhaustion(clock, random);
+        links = world.servers().stream()
+                .map(server -> new ModelNode(world.time(), clock, server))
+                .toList();
+        links.forEach(link -> {
+            link.delay(this::shortDelay);
+            link.checkEvery(options.maxTtl().dividedBy(4));
+        });
+        redlock = new Redlock(links, options, environment());
+        this.working = working;
+        work = working.apply(this);
+    }
+
+    private Environment environment() {
+        return world.extras().contains(Extra.NO_THREADS) || world.extras().contains(Extra.ONE_ERROR)
+                ? new Environment(clock, exhaustion, exhaustion, exhaustion, () -> {}, secondRounds)
+                : new Environment(clock, clock, Runnable::run, random, () -> {}, secondRounds);
+    }
+
+    World world() {
+        return world;
+    }
+
+    ClientClock clock() {
+        return clock;
+    }
+
+    Redlock redlock() {
+        return redlock;
+    }
+
+    SecondRounds secondRounds() {
+        return secondRounds;
+    }
+
+    Exhaustion exhaustion() {
+        return exhaustion;
+    }
+
+    List<ModelNode> links() {
+        return links;
+    }
+
+    Work work() {
+        return work;
+    }
+
+    /** How another process comes to do the same. */
+    Function<SimulatedClient, Work> working() {
+        return working;
+    }
+
+    long shortDelay() {
+        return random.nextInt(SHORT_NANOS);
+    }
+
+    void pause(Duration duration) {
+        clock.pause(duration);
+    }
+
+    void kill() {
+        clock.kill();
+        links.forEach(ModelNode::leave);
+    }
+
+    /** The engine's answer, which must come within that time; a failed future if the engine throws because the machine fails. */
+    <T> CompletionStage<T> ask(String what, Duration atMost, Supplier<CompletionStage<T>> question) {
+        try {
+            return world.answers().expect(what, clock, atMost, question.get());
+        } catch (Exhaustion.NoMemory | Exhaustion.Broken simulated) {
+            return CompletableFuture.failedFuture(simulated);
+        }
+    }
+
+    void later(Runnable action, int withinMillis) {
+        clock.schedule(action, 1 + random.nextInt(withinMillis * 1000) * 1000L);
+    }
+}

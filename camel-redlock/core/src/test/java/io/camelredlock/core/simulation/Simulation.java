@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation;
+
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.RedlockOptionsBuilder;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.simulation.Figures.Figure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * One schedule: a few processes contend for one lock while nodes, links and processes fail at random, all drawn from one seed.
+ * The production classes run against model servers in virtual time; a referee looks after every event. In the end everything is
+ * well again, and everybody must get what it wants.
+ */
+final class Simulation {
+
+    /** What a schedule came to. */
+    record Result(Figures figures, List<String> violations) {}
+
+    /** What schedules may have beside the faults that all have. A kind that is left out here is never drawn. */
+    static final Set<Extra> EXTRAS = EnumSet.allOf(Extra.class);
+
+    private static final Duration LENGTH = Duration.ofSeconds(20);
+
+    private final SplittableRandom random;
+    private final SplittableRandom extraRandom;
+    private final RedlockOptionsBuilder builder;
+    private final RedlockOptions options;
+    private final VirtualTime time = new VirtualTime();
+    private final Figures figures = new Figures();
+    private final List<ModelServer> servers;
+    private final List<SimulatedClient> clients = new ArrayList<>();
+    private final Referee referee;
+    private final Faults faults;
+    private final ExtraFaults extraFaults;
+    private final SimulatedClient.World world;
+    private final boolean clocksStep;
+    private final long wallOffMillis;
+    private int joined;
+    private boolean recovering;
+
+    private Simulation(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
+        random = new SplittableRandom(seed);
+        extraRandom = new SplittableRandom(~seed);
+        Duration ttl = Duration.ofMillis(random.nextInt(3) == 0 ? 1_000 + random.nextInt(2_000) : 1_000);
+        builder = RedlockOptions.builder()
+                .ttl(ttl)
+                .maxTtl(random.nextInt(4) == 0 ? ttl.multipliedBy(5).dividedBy(4) : ttl)
+                .takeover(takeover);
+        options = builder.build();
+        int nodes = 1 + 2 * random.nextInt(3) + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
+        servers = IntStream.rangeClosed(1, nodes)
+                .mapToObj(number -> new ModelServer(time, "node-" + number))
+                .toList();
+        clocksStep = nodesForget && random.nextBoolean();
+        long waitNanos = takeover == Takeover.CLASSIC
+                ? 0
+                : Allowance.longestHold(options).toNanos();
+        referee = new Referee(time, figures, !clocksStep, waitNanos, ttl.toNanos());
+        if (!nodesForget) {
+            referee.believe(servers);
+        }
+        faults = new Faults(new Faults.Scope(takeover, nodesForget, clocksStep), random, time, servers, figures);
+        Post post = new Post(time, random, clients, ttl);
+        Answers answers = new Answers(Recovery.longestWait(options));
+        world = new SimulatedClient.World(time, random, servers, referee, figures, post, answers, extras);
+        extraFaults = new ExtraFaults(world, extraRandom, clients, ttl);
+        wallOffMillis = switch (random.nextInt(4)) {
+            case 0 -> 0;
+            case 1 -> Duration.ofHours(1).toMillis();
+            default -> ttl.toMillis() / 2;
+        };
+    }
+
+    /** {@code nodesForget}: whether nodes may lose their memory and step their clocks. */
+    static Result run(long seed, Takeover takeover, boolean nodesForget) {
+        return run(seed, takeover, nodesForget, Extra.draw(seed, EXTRAS));
+    }
+
+    /** The same with these extras. */
+    static Result run(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
+        return new Simulation(seed, takeover, nodesForget, extras).run();
+    }
+
+    private Result run() {
+        time.afterEach(referee::look);
+        servers.forEach(server -> server.longest(options.maxTtl()));
+        extraFaults.begin(clocksStep);
+        int count = 2 + random.nextInt(3);
+        for (int i = 0; i < count; i++) {
+            join(client -> new LockUser(client, locks()));
+        }
+        joinOthers();
+        faults.begin(clients, options, this::crash);
+        time.pass(LENGTH);
+        recover();
+        servers.forEach(server -> figures.add(Figure.HEALS, server.heals()));
+        figures.add(Figure.WAITS, servers.get(0).waits());
+        return new Result(figures, referee.violations());
+    }
+
+    private void joinOthers() {
+        for (int i = 0; i < 2 && world.extras().contains(Extra.ELECTION); i++) {
+            join(Candidate::new);
+        }
+        if (world.extras().contains(Extra.OPERATOR)) {
+            join(client -> new Operator(client, List.of(LockUser.LOCK, Candidate.LEADERSHIP)));
+        }
+    }
+
+    private List<Resource> locks() {
+        if (!world.extras().contains(Extra.SEVERAL_RESOURCES)) {
+            return List.of(LockUser.LOCK);
+        }
+        return switch (random.nextInt(4)) {
+            case 0 -> List.of(LockUser.LOCK);
+            case 1 -> List.of(LockUser.OTHER_LOCK);
+            default -> List.of(LockUser.LOCK, LockUser.OTHER_LOCK);
+        };
+    }
+
+    private void recover() {
+        recovering = true;
+        faults.end();
+        extraFaults.end();
+        Recovery recovery = new Recovery(world, clients, options);
+        if (clocksStep) { // nodes whose clocks differ may all be needed
+            extraFaults.repairCounters();
+        }
+        recovery.heal(extraFaults.misled(), !clocksStep && extraRandom.nextBoolean());
+        recovery.run().forEach(referee::report);
+    }
+
+    private void join(Function<SimulatedClient, SimulatedClient.Work> working) {
+        if (recovering) {
+            return; // whoever joins now is no part of what is judged
+        }
+        long quiet = faults.quietNanos();
+        if (quiet > 0) {
+            time.schedule(() -> join(working), quiet);
+            return;
+        }
+        Duration wallOff = Duration.ofMillis(random.nextLong(-wallOffMillis, wallOffMillis + 1));
+        RedlockOptions own = builder.memberId("m" + ++joined).build();
+        SimulatedClient client = new SimulatedClient(world, own, wallOff, working);
+        clients.add(client);
+        client.work().begin();
+    }
+
+    /** Another process takes its place. */
+    private void crash(SimulatedClient client) {
+        client.kill();
+        clients.remove(client);
+        join(client.working());
+    }
+}
