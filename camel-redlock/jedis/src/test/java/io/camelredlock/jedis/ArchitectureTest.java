@@ -21,7 +21,7 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
-            "io.camelredlock.jedis", List.of("connection", "topology", "script", "node"));
+            "io.camelredlock.jedis", List.of("connection", "topology", "script", "data", "node"));
 
     @ArchTest
     static final ArchRule JEDIS_KNOWS_NO_CAMEL = classes()

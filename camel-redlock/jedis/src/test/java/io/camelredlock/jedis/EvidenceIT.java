@@ -149,7 +149,7 @@ class EvidenceIT {
     }
 
     @Test
-    void aNodeThatMayNotBeAskedIsNeverCleanAndNamesThePermission() {
+    void aNodeThatDeniesInfoGivesNoVoteAndNamesThePermission() {
         redis.command("ACL", "SETUSER", "blind", "reset", "on", ">secret", "~*", "&*", "+@all", "-info");
         RedlockOptions engine =
                 RedlockOptions.builder().takeover(Takeover.GUARDED).build();
@@ -161,8 +161,8 @@ class EvidenceIT {
         try (Conversation blind = Conversation.with(options, engine)) {
             Answer answer = blind.askInFull(acquire("job", MINE));
 
-            assertThat(answer.outcome()).isEqualTo(Outcome.GRANTED);
-            assertThat(answer.evidence().neverClean()).contains("no permission").contains("info");
+            assertThat(answer.outcome()).isEqualTo(Outcome.INELIGIBLE);
+            assertThat(answer.reason()).contains("no permission", "info", "takeover=classic");
         }
         redis.command("ACL", "DELUSER", "blind");
     }

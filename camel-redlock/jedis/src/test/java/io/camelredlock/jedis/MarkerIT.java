@@ -26,8 +26,8 @@ import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.InfoReply;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
-import io.camelredlock.jedis.internal.script.NodeSettings;
-import io.camelredlock.jedis.internal.script.ScriptCalls;
+import io.camelredlock.jedis.internal.script.Keys;
+import io.camelredlock.jedis.internal.script.MaintenanceCalls;
 import io.camelredlock.jedis.internal.script.ScriptReply;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
@@ -137,16 +137,12 @@ class MarkerIT {
 
     @Test
     void ofTwoThatFindNoMarkerOnlyTheFirstWritesOne() {
-        ScriptCalls scripts = new ScriptCalls(new NodeSettings(
-                Engines.options().nodes(redis.address()).build(),
-                RedlockOptions.defaults(),
-                Runnable::run,
-                Conversation.TICKER));
+        MaintenanceCalls scripts = new MaintenanceCalls(new Keys("redlock:"));
         conversation.close(); // which would write one as well
         redis.command("DEL", MARKER);
 
-        String first = answer(scripts.mark("", "00000000000000a1:run:history"));
-        String second = answer(scripts.mark("", "00000000000000b2:run:history"));
+        String first = answer(scripts.replaceMarker("", "00000000000000a1:run:history", ""));
+        String second = answer(scripts.replaceMarker("", "00000000000000b2:run:history", ""));
 
         assertThat(first).startsWith("00000000000000a1:run:history:");
         assertThat(second).as("what the second is told").isEqualTo(first);

@@ -31,7 +31,7 @@ class NodeIdentityIT {
                 Answer answer = conversation.ask(acquire(name, MINE));
 
                 assertThat(answer.outcome()).isEqualTo(Outcome.INELIGIBLE);
-                assertThat(answer.reason()).contains("cluster mode is not supported");
+                assertThat(answer.reason()).contains("redis-cluster://");
             }
         }
     }

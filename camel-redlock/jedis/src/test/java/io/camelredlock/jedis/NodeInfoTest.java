@@ -22,14 +22,18 @@ class NodeInfoTest {
                 "# Replication\r\nrole:master\r\nmaster_replid:def\r\n",
                 "loading:0\r\n");
 
-        assertThat(found).isEqualTo(new NodeInfo("", "abc", "def", "", ""));
+        assertThat(found.runId()).isEqualTo("abc");
+        assertThat(found.replicationId()).isEqualTo("def");
+        assertThat(found.missing()).isEmpty();
         assertThat(found.mayVote()).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({
         "role:slave, replica",
-        "redis_mode:cluster, cluster mode is not supported",
+        "redis_mode:cluster, redis-cluster://",
+        "server_mode:cluster, redis-cluster://",
+        "server_mode:sentinel, redis-sentinel://",
         "redis_mode:sentinel, Sentinel",
         "loading:1, loading",
         "redis_version:6.0.16, 6.2 or later",

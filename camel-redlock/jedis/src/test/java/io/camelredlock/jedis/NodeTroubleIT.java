@@ -218,7 +218,7 @@ final class NodeTroubleIT {
             Redlock mixed = engines.connect(
                     Engines.at(twoOf(nodes) + "," + members.get(0).address()), options());
             Redlock all = engines.connect(Engines.at(members.addresses()), options());
-            String reason = "cluster mode is not supported";
+            String reason = "redis-cluster://";
             Engines.await().until(() -> all.nodeConditions().values().stream().allMatch(one -> one.contains(reason)));
             Engines.await()
                     .until(() ->

@@ -8,9 +8,9 @@ import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.node.Batch;
 import io.camelredlock.jedis.internal.node.Callbacks;
-import io.camelredlock.jedis.internal.node.DataCheck;
 import io.camelredlock.jedis.internal.node.Handshake;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
@@ -36,9 +36,9 @@ final class PassiveSession implements AutoCloseable {
         scripts = new ScriptCalls(settings);
         callbacks = new Callbacks(JedisNodes.create(options, settings.engine(), Runnable::run, Conversation.TICKER)
                 .get(0));
-        memory = new DataCheck(scripts, Conversation.TICKER);
+        memory = new DataCheck(settings);
         connection.open();
-        memory.identify(handshake.forCommands(connection).runId());
+        memory.identify(handshake.forCommands(connection));
         handshake.leaveScripts(connection);
         memory.look(connection);
     }

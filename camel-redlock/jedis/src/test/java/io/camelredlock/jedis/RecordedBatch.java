@@ -7,9 +7,9 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.node.Batch;
 import io.camelredlock.jedis.internal.node.Callbacks;
-import io.camelredlock.jedis.internal.node.DataCheck;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 import java.util.ArrayList;
@@ -31,8 +31,7 @@ final class RecordedBatch {
     RecordedBatch(String address, Ticker ticker, Command... commands) {
         this.options = JedisOptions.builder().nodes(address).build();
         this.answers = new Answer[commands.length];
-        NodeSettings settings =
-                new NodeSettings(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER);
+        NodeSettings settings = new NodeSettings(options, RedlockOptions.defaults(), Runnable::run, ticker);
         List<Call> calls = new ArrayList<>();
         IntStream.range(0, commands.length)
                 .forEach(i -> calls.add(new Call(commands[i], answer -> answers[i] = answer)));
@@ -40,7 +39,7 @@ final class RecordedBatch {
         this.batch = new Batch(
                 calls,
                 scripts,
-                new DataCheck(scripts, ticker),
+                new DataCheck(settings),
                 new Callbacks(JedisNodes.create(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER)
                         .get(0)));
     }

@@ -9,6 +9,9 @@ public final class InfoReply {
     /** No fields. */
     public static final InfoReply NONE = new InfoReply("\n");
 
+    /** The value of a counter that the server does not show. */
+    public static final long UNKNOWN = -1;
+
     private final String text;
 
     private InfoReply(String text) {
@@ -20,13 +23,25 @@ public final class InfoReply {
         return new InfoReply(text + new String(reply, UTF_8) + "\n");
     }
 
-    /** The value of a field, or what is given if the field is not there. Looked up in place: it is done for every batch. */
+    /** The value of a field, or {@code otherwise} if it is absent or blank. Searches in place, because every batch reads fields. */
     public String field(String name, String otherwise) {
-        int at = text.indexOf("\n" + name + ":");
-        if (at < 0) {
-            return otherwise;
+        for (int at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
+            int colon = at + name.length();
+            if (text.charAt(at - 1) == '\n' && text.charAt(colon) == ':') {
+                String value =
+                        text.substring(colon + 1, text.indexOf('\n', colon)).strip();
+                return value.isEmpty() ? otherwise : value;
+            }
         }
-        int start = at + name.length() + 2;
-        return text.substring(start, text.indexOf('\n', start)).strip();
+        return otherwise;
+    }
+
+    /** The value of a counter, or {@link #UNKNOWN}. */
+    public long count(String name) {
+        try {
+            return Long.parseLong(field(name, "-1"));
+        } catch (NumberFormatException masked) {
+            return UNKNOWN;
+        }
     }
 }

@@ -5,75 +5,115 @@ import java.util.List;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * What a node says of itself, and whether such a node may vote (S-N2). A node that does not let us ask votes all the same.
+ * A server's replies to INFO, and whether such a server may vote (S-N2). A hidden field is unknown, not bad. Immutable.
  *
- * @param refusal why it must not vote, or nothing
- * @param runId names the server's process; empty if unknown
- * @param replicationId names the history of its data; empty if unknown
- * @param missing the permission we lack to ask, in the node's words, or nothing
- * @param eviction why it may drop keys that it was to keep, or nothing
+ * @param fields the fields of all replies
+ * @param error why the server could not reply this time, or empty
+ * @param missing why the server does not offer INFO to this client, or empty
+ * @param isCell whether the server is expected to be a member of a Redis Cluster
  */
-public record NodeInfo(String refusal, String runId, String replicationId, String missing, String eviction) {
+public record NodeInfo(InfoReply fields, String error, String missing, boolean isCell) {
 
     private static final int OLDEST_MAJOR = 6;
     private static final int OLDEST_MINOR = 2;
 
-    /** From replies to INFO: texts, or errors in their place. */
+    /** Reads replies to INFO: texts, or errors in their place. */
     public static NodeInfo of(List<?> replies) {
-        InfoReply info = InfoReply.NONE;
-        String refusal = "";
+        InfoReply fields = InfoReply.NONE;
+        String error = "";
         String missing = "";
         for (Object reply : replies) {
             if (reply instanceof byte[] text) {
-                info = info.and(text);
-            } else if (reply instanceof JedisDataException error) {
-                ErrorReply said = ErrorReply.of(error);
-                missing = said.isPermissionMissing() ? said.reason() : missing;
-                refusal = said.isPermissionMissing() ? refusal : said.reason();
+                fields = fields.and(text);
+            } else if (reply instanceof JedisDataException refused) {
+                ErrorReply meaning = ErrorReply.of(refused);
+                if (meaning.isPermissionMissing()) {
+                    missing = meaning.reason();
+                } else if (String.valueOf(refused.getMessage()).startsWith("ERR unknown command")) {
+                    missing = "the command INFO is disabled or renamed";
+                } else {
+                    error = meaning.reason();
+                }
             }
         }
-        return new NodeInfo(
-                refusal.isEmpty() ? judge(info) : refusal,
-                info.field("run_id", ""),
-                info.field("master_replid", ""),
-                missing,
-                eviction(info));
+        return new NodeInfo(fields, error, missing, false);
+    }
+
+    /** The same replies, from a server that serves a cell of a Redis Cluster. */
+    public NodeInfo asCell() {
+        return new NodeInfo(fields, error, missing, true);
+    }
+
+    /** The same replies, from a server that must not vote for this reason. */
+    public NodeInfo refused(String reason) {
+        return new NodeInfo(fields, reason, missing, isCell);
+    }
+
+    /** Identifies the server's process; empty if unknown. */
+    public String runId() {
+        return id("run_id");
+    }
+
+    /** Identifies the server's replication stream; empty if unknown. */
+    public String replicationId() {
+        return id("master_replid");
+    }
+
+    /** Whether the server shows that it continues the replication stream of another master. */
+    public boolean wasPromoted() {
+        return !id("master_replid2").isEmpty();
+    }
+
+    /** Whether the server shows that it does not. A server that hides the field shows neither. */
+    public boolean wasNotPromoted() {
+        return !fields.field("master_replid2", "").isEmpty() && !wasPromoted();
+    }
+
+    public boolean isReplica() {
+        return !fields.field("role", "master").equals("master");
     }
 
     public boolean mayVote() {
-        return refusal.isEmpty();
+        return refusal().isEmpty();
     }
 
-    private static String judge(InfoReply info) {
-        String mode = info.field("redis_mode", "standalone");
+    /** Why the server must not vote, or empty. */
+    public String refusal() {
+        if (!error.isEmpty()) {
+            return error;
+        }
+        String mode = fields.field("redis_mode", fields.field("server_mode", "standalone"));
         if (mode.equals("sentinel")) {
-            return "it is a Sentinel: give the addresses of the masters themselves";
+            return "it is a Sentinel: write redis-sentinel://sentinel-1:26379,sentinel-2:26379,sentinel-3:26379#name";
         }
-        if (mode.equals("cluster")) {
-            return ErrorReply.of("CLUSTERDOWN").reason();
+        if (mode.equals("cluster") && !isCell) {
+            return "it is a member of a Redis Cluster: write redis-cluster:// before its address";
         }
-        String role = info.field("role", "master");
-        if (!role.equals("master")) {
-            return "it is a replica (role " + role + "): only masters vote";
+        if (isReplica()) {
+            return "it is a replica (role " + fields.field("role", "") + "): only masters vote";
         }
-        if (!info.field("loading", "0").equals("0")) {
+        if (!fields.field("loading", "0").equals("0")) {
             return ErrorReply.of("LOADING").reason();
         }
-        String version = info.field("redis_version", "");
+        String version = fields.field("redis_version", "");
         return isTooOld(version) ? "Redis " + version + " is too old: 6.2 or later is needed" : "";
     }
 
-    private static String eviction(InfoReply info) {
-        String policy = info.field("maxmemory_policy", "noeviction");
-        boolean evicts =
-                !policy.equals("noeviction") && !info.field("maxmemory", "0").equals("0");
-        return evicts ? "its maxmemory-policy " + policy + " may evict locks: set noeviction" : "";
+    /** Redis writes zeros where it has no id, and so do providers that hide one. */
+    private String id(String field) {
+        String id = fields.field(field, "");
+        for (int i = 0; i < id.length(); i++) {
+            if (id.charAt(i) != '0') {
+                return id;
+            }
+        }
+        return "";
     }
 
     private static boolean isTooOld(String version) {
         String[] parts = version.split("\\.");
         if (parts.length < 2 || !parts[0].matches("\\d{1,4}") || !parts[1].matches("\\d{1,4}")) {
-            return false; // a server that is compatible and counts otherwise
+            return false; // A compatible server may number its releases in another way.
         }
         int major = Integer.parseInt(parts[0]);
         return major < OLDEST_MAJOR || (major == OLDEST_MAJOR && Integer.parseInt(parts[1]) < OLDEST_MINOR);

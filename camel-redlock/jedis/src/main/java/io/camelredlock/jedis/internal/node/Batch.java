@@ -9,6 +9,7 @@ import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.ErrorReply.Concern;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
+import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.script.ScriptReply;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Calls that go to a node together: all are written, then flushed once, then their replies are read in order. Each call is answered
- * as soon as its reply is there, or, if the reply shows the node's memory, once the node has said behind them all what it is
+ * as soon as its reply is there, or, if the reply shows the node's data, once the node has said behind them all what it is
  * (S-T2). Used once, by the node's thread.
  */
 public final class Batch {
@@ -35,17 +36,17 @@ public final class Batch {
 
     private final List<Call> calls;
     private final ScriptCalls scripts;
-    private final DataCheck memory;
+    private final DataCheck data;
     private final Callbacks callbacks;
     private final boolean[] isAnswered;
     private @Nullable Refusal trouble;
     private boolean hasGranted;
 
     /** The calls must have begun. */
-    public Batch(List<Call> calls, ScriptCalls scripts, DataCheck memory, Callbacks callbacks) {
+    public Batch(List<Call> calls, ScriptCalls scripts, DataCheck data, Callbacks callbacks) {
         this.calls = calls;
         this.scripts = scripts;
-        this.memory = memory;
+        this.data = data;
         this.callbacks = callbacks;
         this.isAnswered = new boolean[calls.size()];
     }
@@ -83,20 +84,20 @@ public final class Batch {
     /** Sends these calls in this form and answers them; those whose script the node does not know are left over. */
     private List<Integer> exchange(
             List<Integer> indexes, Function<Command, CommandArguments> form, NodeConnection connection) {
-        long sentNanos = memory.now(); // first: the buffer sends itself whenever it is full
+        long sentNanos = data.now(); // first: the buffer sends itself whenever it is full
         boolean isShown = false;
         for (int i : indexes) {
             connection.sendCommand(form.apply(command(i)));
             isShown |= scripts.isEvidence(command(i).verb());
         }
         if (isShown) {
-            DataCheck.askBehind(connection);
+            data.askBehind(connection);
         }
         connection.flush();
         List<Integer> unknown = new ArrayList<>(0);
         List<Shown> shown = read(indexes, connection, unknown);
         if (isShown) {
-            settle(shown, sentNanos, connection.read());
+            settle(shown, sentNanos, data.readBehind(connection));
         }
         return unknown;
     }
@@ -109,23 +110,22 @@ public final class Batch {
                 unknown.add(i);
             } else if (scripts.isEvidence(command(i).verb()) && !(reply instanceof JedisDataException)) {
                 ScriptReply said = ScriptReply.of(reply);
-                shown.add(new Shown(i, answer(i, reply, said), said, memory.now()));
+                shown.add(new Shown(i, answer(i, reply, said), said, data.now()));
             } else {
-                settle(i, answer(i, reply, ScriptReply.of(reply)));
+                settle(i, answer(i, reply, ScriptReply.of(reply)).withEvidence(data.mandateOnly()));
             }
         }
         return shown;
     }
 
-    private void settle(List<Shown> shown, long sentNanos, @Nullable Object info) {
-        NodeInfo behind = memory.saidBehind(info);
+    private void settle(List<Shown> shown, long sentNanos, NodeInfo behind) {
         if (!behind.mayVote()) {
             note(command(0), ErrorReply.ofRole(behind.refusal()));
         }
         for (Shown each : shown) {
             settle(
                     each.index(),
-                    each.answer().withEvidence(memory.evidence(each.reply(), behind, sentNanos, each.receivedNanos())));
+                    each.answer().withEvidence(data.evidence(each.reply(), sentNanos, each.receivedNanos())));
         }
     }
 

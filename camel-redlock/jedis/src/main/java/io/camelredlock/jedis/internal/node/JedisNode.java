@@ -9,6 +9,7 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ProxyRules;
@@ -47,7 +48,7 @@ public final class JedisNode implements Node {
         this.subscriptions = new Subscriptions(handshake, callbacks, keys, settings.ticker(), intake);
         this.trouble = new TroubleLog("Node " + address, "gives no vote", "votes again");
         ScriptCalls scripts = new ScriptCalls(settings);
-        this.notes = new PeerSettings(settings, scripts, trouble);
+        this.notes = new PeerSettings(settings, trouble);
         GrantCheck grants = new GrantCheck(trouble, settings.checkPeriodNanos());
         Patience patience =
                 new Patience(settings.nodeTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(settings.readTimeoutMillis()));

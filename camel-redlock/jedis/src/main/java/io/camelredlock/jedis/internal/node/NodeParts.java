@@ -2,6 +2,7 @@
 package io.camelredlock.jedis.internal.node;
 
 import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 

@@ -7,6 +7,7 @@ import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
+import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.node.Batch.Refusal;
 import io.camelredlock.jedis.internal.node.PendingReleases.Owed;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public final class NodeSession {
     private final NodeParts parts;
     private final CallQueue intake;
     private final NodeConnection connection;
-    private final DataCheck memory;
+    private final DataCheck data;
     private final BatchSize batchSize;
     private final boolean wantsEvidence;
     private final long checkPeriodNanos;
@@ -47,7 +48,7 @@ public final class NodeSession {
         this.parts = parts;
         this.intake = parts.intake();
         this.connection = parts.handshake().newConnection();
-        this.memory = new DataCheck(parts.scripts(), parts.settings().ticker());
+        this.data = new DataCheck(parts.settings());
         this.batchSize = new BatchSize(parts.settings().slowestBatchNanos());
         this.wantsEvidence = parts.settings().wantsEvidence();
         this.checkPeriodNanos = parts.settings().checkPeriodNanos();
@@ -64,9 +65,8 @@ public final class NodeSession {
         connection.open();
         NodeInfo found = parts.handshake().forCommands(connection);
         intake.identify(found.runId());
-        memory.identify(found.runId());
         heard();
-        admit(found);
+        admit(data.identify(found));
         while (!(intake.isClosed() && intake.isEmpty()) && !connection.isHungUp() && !isOver) {
             parts.subscriptions().tend(heardNanos);
             connection.setSoTimeout(parts.patience().readTimeoutMillis());
@@ -74,7 +74,7 @@ public final class NodeSession {
             if (!calls.isEmpty()) {
                 exchange(calls);
             }
-            if (isSuspect || (isVoting && memory.isDoubtful()) || untilCheckNanos() <= 0) {
+            if (isSuspect || (isVoting && data.isDoubtful()) || untilCheckNanos() <= 0) {
                 check();
             } else if (isVoting && parts.grants().isDue(heardNanos)) {
                 exchange(parts.grants().trial(heardNanos));
@@ -169,7 +169,7 @@ public final class NodeSession {
     }
 
     private Batch newBatch(List<Call> calls) {
-        return new Batch(calls, parts.scripts(), memory, parts.callbacks());
+        return new Batch(calls, parts.scripts(), data, parts.callbacks());
     }
 
     /** An answer is as good as a check, but does not tell all that evidence takes. */
@@ -184,7 +184,7 @@ public final class NodeSession {
         boolean isRoutine = isVoting && !isSuspect;
         isSuspect = false;
         ask();
-        NodeInfo found = isRoutine ? routine() : parts.handshake().inspect(connection);
+        NodeInfo found = isRoutine ? routine() : data.identify(parts.handshake().inspect(connection));
         heard();
         admit(found);
     }
@@ -208,8 +208,8 @@ public final class NodeSession {
     }
 
     private NodeInfo look() {
-        NodeInfo found = memory.look(connection);
-        Evidence seen = memory.lookedAt();
+        NodeInfo found = data.look(connection);
+        Evidence seen = data.lookedAt();
         parts.callbacks().observed(seen);
         if (seen.clock().nodeMillis() > 0) {
             batchSize.answered(
@@ -248,9 +248,7 @@ public final class NodeSession {
 
     private void admit(NodeInfo found) {
         checkedNanos = heardNanos;
-        if (!found.missing().isEmpty() && !wantsEvidence) {
-            parts.trouble().mentionOnce("it votes, but what it is cannot be checked: " + found.missing());
-        }
+
         if (!found.mayVote()) {
             isVoting = false;
             intake.become(NodeState.ineligible(found.refusal()));
@@ -264,6 +262,7 @@ public final class NodeSession {
                 isSuspect = !look().mayVote();
                 heard();
             }
+            data.blindSpot().ifPresent(parts.trouble()::mentionOnce);
             intake.become(NodeState.VOTING);
         }
         announce();

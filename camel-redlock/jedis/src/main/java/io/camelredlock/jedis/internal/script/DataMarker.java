@@ -1,53 +1,64 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
 /**
- * The text that marks one memory of a node (S-T2): {@code random:runId:replicationId:nodeTimeMs}. Immutable.
+ * The identity of one data set, as the node's marker stores it (S-T2): {@code random:runId:replicationId:nodeTimeMs}. Immutable.
  *
- * @param runId names the server's process
- * @param replicationId names the history of its data
+ * @param runId identifies the server's process
+ * @param replicationId the server's replication id when the data set began
  */
 public record DataMarker(String runId, String replicationId) {
 
-    /** Stands for a time before every lock. */
+    private static final Pattern TEXT = Pattern.compile("[0-9a-f]+:([^:]+):([^:]+):\\d{1,15}");
+
+    /** A time before every lock. */
     private static final String SINCE_EVER = ":0";
 
-    static DataMarker of(NodeInfo found) {
-        return new DataMarker(found.runId(), found.replicationId());
+    /**
+     * The data set of a server that stores this marker. A backup, a first replica or a freed backlog gives a master a new replication
+     * id but leaves its data alone, so the id in the marker stands unless the server has been a replica.
+     */
+    public static DataMarker of(String runId, NodeInfo replication, String stored) {
+        Matcher marker = TEXT.matcher(stored);
+        boolean isSameData = marker.matches() && marker.group(1).equals(runId) && replication.wasNotPromoted();
+        return new DataMarker(runId, isSameData ? marker.group(2) : replication.replicationId());
     }
 
-    /** Whether the node said what it is; of one that did not, no marker can be right or wrong. */
+    /** Whether the server showed both ids. Without them a marker is neither right nor wrong. */
     public boolean isKnown() {
         return !runId.isEmpty() && !replicationId.isEmpty();
     }
 
-    /** Whether that is a marker of this memory. */
+    /** Whether the text is a marker of this data set. */
     public boolean isRight(String text) {
-        return text.matches("[0-9a-f]+:" + Pattern.quote(runId + ":" + replicationId) + ":\\d{1,15}");
+        Matcher marker = TEXT.matcher(text);
+        return marker.matches()
+                && marker.group(1).equals(runId)
+                && marker.group(2).equals(replicationId);
     }
 
-    /** A new one, without its time. */
+    /** A new marker, to which the node adds its time. */
     public String fresh() {
         return String.format("%016x:%s:%s", new SecureRandom().nextLong(), runId, replicationId);
     }
 
-    /** See {@link JedisRedlock#markKnownEmpty}. */
+    /** Writes a marker that is older than every lock, on a node that has never served. */
     public static void markKnownEmpty(Jedis node, Keys keys) {
         NodeInfo found = NodeInfo.of(List.of(bytes(node.info("server")), bytes(node.info("replication"))));
-        DataMarker marker = of(found);
+        DataMarker marker = new DataMarker(found.runId(), found.replicationId());
         if (!found.mayVote() || !marker.isKnown()) {
             throw new IllegalStateException("the node cannot be marked as known to be empty: "
-                    + (found.mayVote() ? "it does not say what it is" : found.refusal()));
+                    + (found.mayVote() ? "its INFO lacks run_id or master_replid" : found.refusal()));
         }
         boolean isUnused = !node.exists(keys.config())
                 && node.set(
@@ -55,13 +66,13 @@ public record DataMarker(String runId, String replicationId) {
                                 marker.fresh() + SINCE_EVER,
                                 SetParams.setParams().nx())
                         != null;
-        if (!isUnused && !marker.isSinceEver(node.get(keys.marker()))) {
+        if (!isUnused && !isSinceEver(found, node.get(keys.marker()))) {
             throw new IllegalStateException("the node cannot be marked as known to be empty: it has served before");
         }
     }
 
-    private boolean isSinceEver(@Nullable String text) {
-        return text != null && isRight(text) && text.endsWith(SINCE_EVER);
+    private static boolean isSinceEver(NodeInfo found, @Nullable String text) {
+        return text != null && of(found.runId(), found, text).isRight(text) && text.endsWith(SINCE_EVER);
     }
 
     private static byte[] bytes(String text) {

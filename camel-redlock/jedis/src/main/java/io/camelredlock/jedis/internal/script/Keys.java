@@ -61,6 +61,16 @@ public final class Keys {
         return node + "marker";
     }
 
+    /** The configuration epoch that belongs to the marker (S-M3). */
+    String epoch() {
+        return node + "epoch";
+    }
+
+    /** The server's count of evicted keys, and when it last changed (S-T6). */
+    String evictions() {
+        return node + "evictions";
+    }
+
     /** What the node's clients say of themselves. */
     String clients() {
         return node + "clients";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.camelredlock.core.Answer;
@@ -64,31 +63,6 @@ public final class ScriptCalls {
     public CommandArguments whole(Command command) {
         byte[] text = Scripts.of(command.verb()).text();
         return arguments(new CommandArguments(RedisCommand.EVAL).add(text), command);
-    }
-
-    /** Asks for the marker of the node's memory. */
-    public CommandArguments look() {
-        return new CommandArguments(RedisCommand.EVAL)
-                .add(Scripts.MARKER.text())
-                .add(bytes(1))
-                .add(bytes(keys.marker()));
-    }
-
-    /** The same, and puts another, which lacks its time, in its place if it is still that one, or none if that is empty. */
-    public CommandArguments mark(String marker, String next) {
-        return look().add((marker.isEmpty() ? "-" : marker).getBytes(ISO_8859_1))
-                .add(bytes(next));
-    }
-
-    /** Notes what this client says of itself, and asks what all do; that is the rest of the reply, each on a line. */
-    public CommandArguments note(List<String> notes, long rememberedMillis) {
-        CommandArguments arguments = new CommandArguments(RedisCommand.EVAL)
-                .add(Scripts.NOTE.text())
-                .add(bytes(1))
-                .add(bytes(keys.clients()))
-                .add(bytes(rememberedMillis));
-        notes.forEach(note -> arguments.add(bytes(note)));
-        return arguments;
     }
 
     /** Whether the reply to it shows the node's memory and clock, and is to be read with what the node then says of itself. */

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.node;
+package io.camelredlock.jedis.internal.data;
 
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.script.ClusterId;
+import io.camelredlock.jedis.internal.script.MaintenanceCalls;
 import io.camelredlock.jedis.internal.script.NodeSettings;
-import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.script.ScriptReply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class PeerSettings {
     /** So many times a client may miss its turn before it is forgotten. */
     private static final int REMEMBERED_PERIODS = 6;
 
-    private final ScriptCalls scripts;
+    private final MaintenanceCalls scripts;
     private final TroubleLog trouble;
     private final List<String> ours;
     private final List<String> accepted;
@@ -39,8 +39,8 @@ public final class PeerSettings {
     private boolean isBegun;
     private volatile String remark = "";
 
-    PeerSettings(NodeSettings settings, ScriptCalls scripts, TroubleLog trouble) {
-        this.scripts = scripts;
+    public PeerSettings(NodeSettings settings, TroubleLog trouble) {
+        this.scripts = new MaintenanceCalls(settings.keys());
         this.trouble = trouble;
         this.ours = new ArrayList<>(
                 List.of(TAKEOVER + settings.engine().takeover().name().toLowerCase(Locale.ROOT)));
@@ -56,19 +56,19 @@ public final class PeerSettings {
     }
 
     /** In what they differ; empty if they do not. */
-    String remark() {
+    public String remark() {
         return remark;
     }
 
-    boolean isDue(long nowNanos) {
+    public boolean isDue(long nowNanos) {
         return isWanted && (!isBegun || nowNanos - nextNanos >= 0);
     }
 
     /** Notes what we say, and reads what the others do. False if the node refused it. */
-    boolean look(NodeConnection connection, long nowNanos) {
+    public boolean look(NodeConnection connection, long nowNanos) {
         isBegun = true;
         nextNanos = nowNanos + periodNanos;
-        connection.sendCommand(scripts.note(ours, REMEMBERED_PERIODS * periodNanos / 1_000_000));
+        connection.sendCommand(scripts.exchangeSettings(ours, REMEMBERED_PERIODS * periodNanos / 1_000_000));
         connection.flush();
         Object reply = connection.read();
         List<String> others = ScriptReply.of(reply)
