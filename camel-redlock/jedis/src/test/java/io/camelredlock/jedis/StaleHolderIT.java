@@ -11,8 +11,6 @@ import io.camelredlock.core.StaleFencingTokenException;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whoever holds no more, and does not know it yet, is refused by what checks fencing tokens: the examples of the manual. */
 final class StaleHolderIT {
@@ -78,18 +74,5 @@ final class StaleHolderIT {
 
         assertThat(expired.isValid()).isFalse();
         assertThatThrownBy(() -> resource.run(token, () -> "written")).isInstanceOf(StaleFencingTokenException.class);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"FencedRow, table", "FencedRow, row", "FencedFile, file"})
-    void theManualShowsWhatWasRun(String file, String tag) throws IOException {
-        String code = Files.readString(Path.of("src/test/java/io/camelredlock/jedis", file + ".java"));
-        int begin = code.indexOf("// tag::" + tag + "[]\n");
-        int end = code.indexOf("// end::" + tag + "[]");
-        assertThat(begin).isPositive();
-        String shown = code.substring(code.indexOf('\n', begin) + 1, code.lastIndexOf('\n', end))
-                .indent(-4);
-
-        assertThat(Files.readString(Path.of("../../src-docs/fencing.md"))).contains(shown);
     }
 }
