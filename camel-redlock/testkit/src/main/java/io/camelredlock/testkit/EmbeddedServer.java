@@ -16,7 +16,8 @@ final class EmbeddedServer implements Server {
 
     private static final String HOST = "127.0.0.1";
     private static final String READY = "Ready to accept connections";
-    private static final long START_SECONDS = 10;
+    private static final String SENTINEL_READY = "+monitor master";
+    private static final long START_SECONDS = 30;
     private static final int TRIES = 50;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -39,7 +40,7 @@ final class EmbeddedServer implements Server {
     /** Starts all at once and returns when all are ready; none is left running when one fails. */
     static List<EmbeddedServer> startAll(List<ServerSettings> settings) {
         Path binary = RedisBinary.path();
-        boolean debugCommands = !RedisBinary.isGiven() || RedisBinary.asksForDebugCommands(binary);
+        boolean debugCommands = !RedisBinary.isVersion6();
         List<EmbeddedServer> servers = new ArrayList<>();
         try {
             settings.forEach(one -> servers.add(new EmbeddedServer(binary, debugCommands, one)));
@@ -137,6 +138,14 @@ final class EmbeddedServer implements Server {
         command.addAll(settings.commandLine());
         try {
             Files.createDirectories(data());
+            if (settings.sentinelFile() != null) {
+                Path file = data().resolve("sentinel.conf");
+                if (!Files.exists(file)) {
+                    Files.writeString(file, settings.sentinelFile().get());
+                }
+                command.add(1, file.toString());
+                command.add("--sentinel");
+            }
             return ProcessGuard.instance()
                     .start(new ProcessBuilder(command)
                             .redirectErrorStream(true)
@@ -155,7 +164,7 @@ final class EmbeddedServer implements Server {
     /** Waits until the server is ready (true) or has ended (false). Its log is asked, since on its port somebody else may answer. */
     private boolean isReady() {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
-        while (!log().contains(READY)) {
+        while (!log().contains(settings.sentinelFile() == null ? READY : SENTINEL_READY)) {
             if (await(process, 1, TimeUnit.MILLISECONDS) || System.nanoTime() - end > 0) {
                 return false;
             }

@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP proxy in front of a node that makes the network between them bad: slow, cut, broken. Each proxy has one daemon thread and
@@ -17,24 +13,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FaultProxy implements AutoCloseable {
 
-    private final ProxyFaults faults = new ProxyFaults();
-    private final ProxyTraffic traffic = new ProxyTraffic();
+    private final ProxyFaults faults;
+    private final ProxyTraffic traffic;
     private final ProxyLoop loop;
 
-    private FaultProxy(String host, int port) throws IOException {
-        loop = new ProxyLoop(new InetSocketAddress(host, port), faults, traffic);
-        Thread thread = new Thread(loop, "fault-proxy-" + loop.port() + "-to-" + port);
-        thread.setDaemon(true);
-        thread.start();
+    private FaultProxy(ProxyLoop loop) {
+        this.loop = loop;
+        this.faults = loop.faults();
+        this.traffic = loop.traffic();
     }
 
     /** Starts a proxy in front of this address. Nothing need listen there yet. */
     public static FaultProxy to(String host, int port) {
-        try {
-            return new FaultProxy(host, port);
-        } catch (IOException e) {
-            throw new UncheckedIOException("no proxy to " + host + ":" + port, e);
-        }
+        return new FaultProxy(ProxyLoop.start(host, port));
+    }
+
+    /** Sends new connections to another node and leaves open ones where they are, as a DNS name or a Kubernetes service does. */
+    public void moveTo(RedisNode node) {
+        loop.execute(() -> loop.moveTo(new InetSocketAddress(node.host(), node.port())));
     }
 
     /** The host that clients connect to. */
@@ -54,7 +50,7 @@ public final class FaultProxy implements AutoCloseable {
 
     /** Delays each way, so that a round trip takes twice as long. Latency only: what is sent together arrives together. */
     public void delay(Duration eachWay) {
-        order(() -> {
+        loop.execute(() -> {
             faults.delay(Direction.REQUESTS, eachWay);
             faults.delay(Direction.REPLIES, eachWay);
         });
@@ -62,7 +58,7 @@ public final class FaultProxy implements AutoCloseable {
 
     /** Delays one way. Bytes on their way keep their time and their order. */
     public void delay(Direction direction, Duration delay) {
-        order(() -> faults.delay(direction, delay));
+        loop.execute(() -> faults.delay(direction, delay));
     }
 
     /**
@@ -70,7 +66,7 @@ public final class FaultProxy implements AutoCloseable {
      * arrives after {@link #heal}, as TCP would have it.
      */
     public void cut() {
-        order(() -> {
+        loop.execute(() -> {
             faults.cut(Direction.REQUESTS);
             faults.cut(Direction.REPLIES);
         });
@@ -78,12 +74,12 @@ public final class FaultProxy implements AutoCloseable {
 
     /** A half-open link: one way is cut, the other works. */
     public void cut(Direction direction) {
-        order(() -> faults.cut(direction));
+        loop.execute(() -> faults.cut(direction));
     }
 
     /** Ends all faults but the delays; what was held up goes on. */
     public void heal() {
-        order(() -> {
+        loop.execute(() -> {
             faults.heal();
             loop.listen();
         });
@@ -91,27 +87,27 @@ public final class FaultProxy implements AutoCloseable {
 
     /** Breaks all connections with a reset; new ones are welcome. */
     public void reset() {
-        order(loop::reset);
+        loop.execute(loop::reset);
     }
 
     /** Refuses new connections, as a host without the service does; those that are open go on. */
     public void refuse() {
-        order(loop::refuse);
+        loop.execute(loop::refuse);
     }
 
     /** Closes one way of all connections behind what is on its way; the receiver sees the end, the sender notices nothing. */
     public void halfClose(Direction direction) {
-        order(() -> loop.halfClose(direction));
+        loop.execute(() -> loop.halfClose(direction));
     }
 
     /** Swallows what the node sends the next so many times. With one command at a time, these are replies. */
     public void dropReplies(int count) {
-        order(() -> faults.dropReplies(count));
+        loop.execute(() -> faults.dropReplies(count));
     }
 
     /** Breaks the connection in place of a reply, the next so many times: the node did what was asked, the client cannot know. */
     public void resetBeforeReply(int count) {
-        order(() -> faults.resetBeforeReply(count));
+        loop.execute(() -> faults.resetBeforeReply(count));
     }
 
     /** How many connections were accepted so far. */
@@ -137,17 +133,7 @@ public final class FaultProxy implements AutoCloseable {
     /** Breaks all connections and gives the port back. */
     @Override
     public void close() {
-        if (loop.isRunning()) {
-            loop.order(loop::close).exceptionally(FaultProxy::forgiveIfClosed).join();
-        }
-    }
-
-    /** Somebody else closed it first. */
-    private static @Nullable Void forgiveIfClosed(Throwable failure) {
-        if (failure instanceof IllegalStateException) {
-            return null;
-        }
-        throw new CompletionException(failure);
+        loop.close();
     }
 
     /** Where from and where to. */
@@ -161,14 +147,6 @@ public final class FaultProxy implements AutoCloseable {
         if (loop.isRunning()) {
             heal();
             delay(Duration.ZERO);
-        }
-    }
-
-    private void order(ProxyLoop.Task task) {
-        try {
-            loop.order(task).join();
-        } catch (CompletionException e) {
-            throw new IllegalStateException(this + " did not do as told", e.getCause());
         }
     }
 }

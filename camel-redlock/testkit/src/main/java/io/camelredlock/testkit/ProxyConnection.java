@@ -13,6 +13,7 @@ final class ProxyConnection {
 
     private final SocketChannel client;
     private final SocketChannel node;
+    private final InetSocketAddress target;
     private final ProxyFlow requests;
     private final ProxyFlow replies;
     private final SelectionKey clientKey;
@@ -20,9 +21,11 @@ final class ProxyConnection {
     private final ProxyFaults faults;
     private boolean connecting;
 
-    ProxyConnection(SocketChannel client, Selector selector, ProxyFaults faults, ProxyTraffic traffic)
+    ProxyConnection(
+            SocketChannel client, InetSocketAddress target, Selector selector, ProxyFaults faults, ProxyTraffic traffic)
             throws IOException {
         this.client = client;
+        this.target = target;
         this.node = SocketChannel.open();
         this.faults = faults;
         prepare(client);
@@ -47,8 +50,8 @@ final class ProxyConnection {
     }
 
     /** Passes on what is due; returns how long to wait if nothing else happens. */
-    long advance(InetSocketAddress target, long nowNanos) throws IOException {
-        if (!isConnected(target)) {
+    long advance(long nowNanos) throws IOException {
+        if (!isConnected()) {
             clientKey.interestOps(0);
             nodeKey.interestOps(connecting ? SelectionKey.OP_CONNECT : 0);
             return Long.MAX_VALUE;
@@ -86,7 +89,7 @@ final class ProxyConnection {
     }
 
     /** As long as requests are cut, the node does not even see a connection. */
-    private boolean isConnected(InetSocketAddress target) throws IOException {
+    private boolean isConnected() throws IOException {
         if (node.isConnected()) {
             return true;
         }

@@ -4,6 +4,7 @@ package io.camelredlock.testkit;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,6 +13,7 @@ final class ProxyFaults {
 
     private final Map<Direction, Long> delayNanos = new EnumMap<>(Direction.class);
     private final Set<Direction> cut = EnumSet.noneOf(Direction.class);
+    private final Set<String> rejected = new HashSet<>();
     private int repliesToDrop;
     private int resetsBeforeReply;
 
@@ -21,6 +23,19 @@ final class ProxyFaults {
 
     void cut(Direction direction) {
         cut.add(direction);
+    }
+
+    /** Breaks every connection whose first request has this text in its header, as soon as it sends anything. */
+    void reject(String text) {
+        rejected.add(text);
+    }
+
+    void admit(String text) {
+        rejected.remove(text);
+    }
+
+    boolean rejects(String header) {
+        return !rejected.isEmpty() && rejected.stream().anyMatch(header::contains);
     }
 
     void dropReplies(int count) {

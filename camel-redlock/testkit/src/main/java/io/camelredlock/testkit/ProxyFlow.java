@@ -4,6 +4,7 @@ package io.camelredlock.testkit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ProxyFlow {
 
     private static final int READ_BYTES = 16 * 1024;
+    private static final int HEADER_BYTES = 80;
     private static final int MAX_WAITING_BYTES = 4 * 1024 * 1024;
 
     private final Direction direction;
@@ -23,6 +25,7 @@ final class ProxyFlow {
     private final ProxyFaults faults;
     private final AtomicLong bytes;
     private final Queue<Piece> waiting = new ArrayDeque<>();
+    private String header = "";
     private int waitingBytes;
     private long lastDueNanos = System.nanoTime();
     private boolean readToEnd;
@@ -62,8 +65,11 @@ final class ProxyFlow {
             return; // another cause woke the selector
         }
         bytes.addAndGet(count);
-        if (faults.resetsAt(direction)) {
-            throw new IOException("reset before a reply, as asked");
+        if (direction == Direction.REQUESTS && header.isEmpty()) {
+            header = new String(buffer.array(), 0, Math.min(count, HEADER_BYTES), StandardCharsets.ISO_8859_1);
+        }
+        if (faults.rejects(header) || faults.resetsAt(direction)) {
+            throw new IOException("injected reset");
         }
         if (!faults.loses(direction)) {
             enqueue(new Piece(buffer.flip(), due(nowNanos), false));

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,23 +25,45 @@ final class ProxyLoop implements Runnable {
 
     private static final long SHORTEST_SELECT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final InetSocketAddress target;
-    private final ProxyFaults faults;
-    private final ProxyTraffic traffic;
+    private final ProxyFaults faults = new ProxyFaults();
+    private final ProxyTraffic traffic = new ProxyTraffic();
     private final Selector selector;
     private final Queue<Order> orders = new ConcurrentLinkedQueue<>();
     private final List<ProxyConnection> connections = new ArrayList<>();
     private final int port;
     private ServerSocketChannel listener;
+    private volatile InetSocketAddress target;
     private boolean closing;
 
-    ProxyLoop(InetSocketAddress target, ProxyFaults faults, ProxyTraffic traffic) throws IOException {
+    private ProxyLoop(InetSocketAddress target) throws IOException {
         this.target = target;
-        this.faults = faults;
-        this.traffic = traffic;
         this.selector = Selector.open();
         this.listener = listenAnywhere(selector);
         this.port = listener.socket().getLocalPort();
+    }
+
+    static ProxyLoop start(String host, int port) {
+        try {
+            ProxyLoop loop = new ProxyLoop(new InetSocketAddress(host, port));
+            Thread thread = new Thread(loop, "fault-proxy-" + loop.port() + "-to-" + port);
+            thread.setDaemon(true);
+            thread.start();
+            return loop;
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not start a proxy to " + host + ":" + port, e);
+        }
+    }
+
+    ProxyFaults faults() {
+        return faults;
+    }
+
+    ProxyTraffic traffic() {
+        return traffic;
+    }
+
+    void moveTo(InetSocketAddress target) {
+        this.target = target;
     }
 
     int port() {
@@ -57,8 +80,27 @@ final class ProxyLoop implements Runnable {
         return "proxy from port " + port + " to " + target.getHostString() + ":" + target.getPort();
     }
 
-    /** Has the loop do something; done when the future is. */
-    CompletableFuture<Void> order(Task task) {
+    /** Runs the task on the proxy's thread and waits for it. */
+    void execute(Task task) {
+        try {
+            order(task).join();
+        } catch (CompletionException e) {
+            throw new IllegalStateException(this + " could not be changed", e.getCause());
+        }
+    }
+
+    /** Breaks all connections and frees the port. Any thread may call this, also repeatedly. */
+    void close() {
+        try {
+            order(this::stop).join();
+        } catch (CompletionException e) {
+            if (isRunning()) {
+                throw e;
+            }
+        }
+    }
+
+    private CompletableFuture<Void> order(Task task) {
         Order order = new Order(task, new CompletableFuture<>());
         orders.add(order);
         selector.wakeup();
@@ -101,7 +143,7 @@ final class ProxyLoop implements Runnable {
         connections.forEach(connection -> connection.halfClose(direction, System.nanoTime()));
     }
 
-    void close() throws IOException {
+    private void stop() throws IOException {
         refuse();
         reset();
         closing = true;
@@ -148,7 +190,7 @@ final class ProxyLoop implements Runnable {
 
     private long advance(ProxyConnection connection) {
         try {
-            return connection.isOpen() ? connection.advance(target, System.nanoTime()) : Long.MAX_VALUE;
+            return connection.isOpen() ? connection.advance(System.nanoTime()) : Long.MAX_VALUE;
         } catch (IOException broken) {
             connection.close(true); // what breaks on one side breaks on the other
             return Long.MAX_VALUE;
@@ -170,7 +212,7 @@ final class ProxyLoop implements Runnable {
     private void accept() throws IOException {
         SocketChannel client = listener.accept();
         if (client != null) {
-            connections.add(new ProxyConnection(client, selector, faults, traffic));
+            connections.add(new ProxyConnection(client, target, selector, faults, traffic));
             traffic.connections().incrementAndGet();
         }
     }

@@ -40,18 +40,17 @@ final class RedisBinary {
         }
     }
 
-    /** Whether it is another program than the one that comes along. */
-    static boolean isGiven() {
-        return System.getProperty(GIVEN) != null;
+    /** Whether the program is Redis 6, which lacks some options. */
+    static boolean isVersion6() {
+        return System.getProperty(GIVEN) != null && isVersion6(path());
     }
 
-    /** Whether the program has commands for debugging that must be asked for at its start: Redis before 7 always has them. */
-    static boolean asksForDebugCommands(Path binary) {
+    static boolean isVersion6(Path binary) {
         try {
             Process asked = new ProcessBuilder(binary.toString(), "--version")
                     .redirectErrorStream(true)
                     .start();
-            return !new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains(" v=6.");
+            return new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains(" v=6.");
         } catch (IOException e) {
             throw new UncheckedIOException("could not run " + binary, e);
         }

@@ -2,7 +2,9 @@
 package io.camelredlock.testkit;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,7 +28,7 @@ public final class RedisNode {
     private final @Nullable FaultProxy proxy;
     private final String password;
     private final Consumer<Jedis> marker;
-    private boolean frozen;
+    private volatile boolean frozen;
 
     RedisNode(Server server, String password, Consumer<Jedis> marker, boolean proxied) {
         this.server = server;
@@ -58,6 +60,11 @@ public final class RedisNode {
     /** Whether the server's process is there, frozen or not. */
     public boolean isRunning() {
         return server.isRunning();
+    }
+
+    /** Returns whether the node is frozen. */
+    public boolean isFrozen() {
+        return frozen;
     }
 
     /** Whether the node answers a PING of the control client in time. */
@@ -172,6 +179,34 @@ public final class RedisNode {
                 .filter(line -> line.startsWith(entry))
                 .mapToLong(line -> Long.parseLong(line.substring(entry.length(), line.indexOf(','))))
                 .sum();
+    }
+
+    /** Returns a field of INFO, such as {@code "role"}, or an empty text if the node does not report it. */
+    public String info(String field) {
+        return ask(Jedis::info)
+                .lines()
+                .filter(line -> line.startsWith(field + ":"))
+                .map(line -> line.substring(field.length() + 1))
+                .findAny()
+                .orElse("");
+    }
+
+    /**
+     * Lowers {@code maxmemory} for a moment, so that Redis evicts every key that its {@code maxmemory-policy} permits.
+     *
+     * @return the number of evicted keys, which is 0 under the default policy {@code noeviction}
+     */
+    public long evict() {
+        long before = Long.parseLong(info("evicted_keys"));
+        try (Jedis jedis = jedis()) {
+            Map<String, String> settings = new HashMap<>(jedis.configGet("maxmemory-eviction-tenacity"));
+            settings.putAll(jedis.configGet("maxmemory"));
+            jedis.configSet("maxmemory-eviction-tenacity", "100"); // evict everything before the next command
+            jedis.configSet("maxmemory", "1");
+            jedis.ping();
+            settings.forEach(jedis::configSet);
+        }
+        return Long.parseLong(info("evicted_keys")) - before;
     }
 
     /** Removes all keys and scripts. */

@@ -3,15 +3,35 @@ package io.camelredlock.testkit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** How one redis-server is started: its password (empty for none) and further arguments, which win over the defaults. */
-record ServerSettings(String password, List<String> arguments) {
+/**
+ * How one redis-server is started.
+ *
+ * @param password empty for none
+ * @param arguments override the defaults
+ * @param sentinelFile supplies a new configuration file if the server is a Sentinel
+ */
+record ServerSettings(
+        String password, List<String> arguments, @Nullable Supplier<String> sentinelFile) {
 
     ServerSettings {
         arguments = List.copyOf(arguments);
     }
 
-    /** The arguments after those that place the server, for a server that writes nothing to disk unless told otherwise. */
+    ServerSettings(String password, List<String> arguments) {
+        this(password, arguments, null);
+    }
+
+    /** Adds arguments that the present ones override. */
+    ServerSettings withDefaults(String... defaults) {
+        return new ServerSettings(
+                password, Stream.concat(Stream.of(defaults), arguments.stream()).toList(), sentinelFile);
+    }
+
+    /** Returns all arguments but address and folder. By default the server writes nothing to disk. */
     List<String> commandLine() {
         List<String> line = new ArrayList<>(List.of("--save", "", "--appendonly", "no"));
         if (!password.isEmpty()) {
@@ -23,6 +43,6 @@ record ServerSettings(String password, List<String> arguments) {
 
     @Override
     public String toString() {
-        return "ServerSettings" + arguments; // never the password
+        return "ServerSettings"; // the arguments may hold passwords too
     }
 }

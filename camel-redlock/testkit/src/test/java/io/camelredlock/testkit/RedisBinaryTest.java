@@ -55,6 +55,6 @@ class RedisBinaryTest {
         Path binary = Files.writeString(folder.resolve("redis-server"), "#!/bin/sh\necho '" + version + "'\n");
         Files.setPosixFilePermissions(binary, PosixFilePermissions.fromString("rwx------"));
 
-        assertThat(RedisBinary.asksForDebugCommands(binary)).isEqualTo(asked);
+        assertThat(RedisBinary.isVersion6(binary)).isNotEqualTo(asked);
     }
 }
