@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.camelredlock.core.ElectionListener;
+import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisOptionsBuilder;
+import io.camelredlock.jedis.JedisRedlock;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A member that uses only the API of 0.1.0, so that it runs on that release and on today's. It answers each command on standard input with
+ * one line, and reports to the {@link OwnershipLog} when it owns the lock {@code orders} or the leadership {@code reports}.
+ *
+ * <p>The arguments are {@code name=value}: nodes, and optionally previousNodes, clusterId, username, password, takeover, ttl and maxTtl
+ * (milliseconds).
+ */
+final class PortableMember {
+
+    static final String OWNED = "owned ";
+    static final String LOCK = "orders";
+    static final String LEADERSHIP = "reports";
+
+    private final Redlock redlock;
+    private final LeaderElection election;
+    private volatile Optional<Lease> held = Optional.empty();
+
+    private PortableMember(Redlock redlock) {
+        this.redlock = redlock;
+        this.election = redlock.election(LEADERSHIP, new ElectionListener() {});
+    }
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Map<String, String> settings = Stream.of(arguments)
+                .map(argument -> argument.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        try (Redlock redlock = connect(settings)) {
+            PortableMember member = new PortableMember(redlock);
+            watch(LOCK, member::lockToken);
+            watch(LEADERSHIP, member.election::fencingToken);
+            BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                System.out.println(member.answer(line.split(" ", 2)));
+            }
+        }
+    }
+
+    private static Redlock connect(Map<String, String> settings) {
+        JedisOptionsBuilder nodes = JedisOptions.builder().nodes(settings.getOrDefault("nodes", ""));
+        Optional.ofNullable(settings.get("previousNodes")).ifPresent(nodes::previousNodes);
+        Optional.ofNullable(settings.get("clusterId")).ifPresent(nodes::clusterId);
+        Optional.ofNullable(settings.get("username")).ifPresent(nodes::username);
+        Optional.ofNullable(settings.get("password")).ifPresent(nodes::password);
+        Duration ttl = Duration.ofMillis(Long.parseLong(settings.getOrDefault("ttl", "3000")));
+        var options = RedlockOptions.builder()
+                .ttl(ttl)
+                .driftFactor(0.05)
+                .nodeTimeout(ttl.dividedBy(4))
+                .takeover(Takeover.valueOf(settings.getOrDefault("takeover", "GUARDED")));
+        Optional.ofNullable(settings.get("maxTtl"))
+                .map(Long::parseLong)
+                .map(Duration::ofMillis)
+                .ifPresent(options::maxTtl);
+        return JedisRedlock.connect(nodes.build(), options.build());
+    }
+
+    private Object answer(String[] words) throws InterruptedException {
+        Duration ttl = redlock.options().ttl();
+        try {
+            return switch (words[0]) {
+                case "origin" ->
+                    Redlock.class.getProtectionDomain().getCodeSource().getLocation();
+                case "conditions" -> redlock.nodeConditions().values();
+                case "try" -> keep(redlock.tryAcquire(LOCK));
+                case "acquire" -> acquire();
+                case "adopt" -> keep(Optional.of(redlock.adopt(words[1])));
+                case "handover" -> held.orElseThrow().handover(ttl);
+                case "release" -> held.orElseThrow().release();
+                case "holds" -> lockToken().isPresent();
+                case "cycle" -> cycle(Integer.parseInt(words[1]));
+                case "compete" -> compete();
+                case "resign" -> resign();
+                case "leads" -> sample(LEADERSHIP, election::fencingToken);
+                case "id" -> election.memberId();
+                case "leader" -> election.leader().orElse("nobody");
+                default -> throw new IllegalArgumentException("unknown command " + words[0]);
+            };
+        } catch (RedlockException failed) {
+            return failed.toString().replace('\n', ' ');
+        }
+    }
+
+    private boolean acquire() throws InterruptedException {
+        return keep(redlock.acquire(redlock.request(LOCK).timeout(Duration.ofSeconds(40))));
+    }
+
+    private boolean keep(Optional<Lease> lease) {
+        if (lease.isPresent()) {
+            held = lease;
+            sample(LOCK, this::lockToken);
+        }
+        return lease.isPresent();
+    }
+
+    /** Acquires, extends and releases the lock. The pause lets a waiter in. */
+    private int cycle(int times) throws InterruptedException {
+        int done = 0;
+        for (; done < times && acquire(); done++) {
+            held.orElseThrow().extend(redlock.options().ttl());
+            held.orElseThrow().release();
+            pause();
+        }
+        return done;
+    }
+
+    private boolean compete() {
+        election.start();
+        election.enable();
+        return true;
+    }
+
+    private boolean resign() {
+        election.disable(CompletableFuture.completedStage(null))
+                .toCompletableFuture()
+                .join();
+        return true;
+    }
+
+    private OptionalLong lockToken() {
+        return held.stream()
+                .filter(Lease::isValid)
+                .mapToLong(Lease::fencingToken)
+                .findAny();
+    }
+
+    private static void watch(String resource, Supplier<OptionalLong> token) {
+        Thread thread = new Thread(() -> {
+            while (true) {
+                sample(resource, token);
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Both times lie between two checks, so a pause of this JVM cannot stretch the interval beyond the ownership. */
+    private static boolean sample(String resource, Supplier<OptionalLong> token) {
+        OptionalLong before = token.get();
+        long from = System.nanoTime();
+        pause();
+        long to = System.nanoTime();
+        boolean owned = before.isPresent() && before.equals(token.get());
+        if (owned) {
+            System.out.println(OWNED + resource + " " + before.getAsLong() + " " + from + " " + to);
+        }
+        return owned;
+    }
+
+    private static void pause() {
+        LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+    }
+}

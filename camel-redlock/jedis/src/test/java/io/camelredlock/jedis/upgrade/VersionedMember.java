@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.testkit.JvmProcess;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** Drives a {@link PortableMember} in a JVM of its own. Settings are its arguments, separated by blanks. */
+public final class VersionedMember implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final String name;
+    private final JvmProcess jvm;
+
+    private VersionedMember(String version, String classPath, OwnershipLog log, String settings) {
+        name = version + " #" + System.identityHashCode(this);
+        jvm = JvmProcess.of(PortableMember.class)
+                .classPath(classPath)
+                .jvmOptions(
+                        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
+                .arguments(settings.split(" "))
+                .onLine(line -> {
+                    if (line.startsWith(PortableMember.OWNED)) {
+                        log.add(name, line);
+                    } else {
+                        answers.add(line);
+                    }
+                })
+                .start();
+    }
+
+    /** Starts a member on release 0.1.0. */
+    public static VersionedMember released(OwnershipLog log, String settings) {
+        return new VersionedMember("0.1.0", EarlierRelease.classPath(), log, settings);
+    }
+
+    /** Starts a member on the classes under test. */
+    public static VersionedMember current(OwnershipLog log, String settings) {
+        return new VersionedMember("current", System.getProperty("java.class.path"), log, settings);
+    }
+
+    /** Runs a command and returns its answer. */
+    public String ask(String command) {
+        send(command);
+        return answer();
+    }
+
+    /** Repeats a command until it gives the expected answer. */
+    public void await(String command, String expected) {
+        patiently()
+                .untilAsserted(() ->
+                        assertThat(ask(command)).as("%s: %s", name, command).isEqualTo(expected));
+    }
+
+    void send(String command) {
+        jvm.send(command);
+    }
+
+    String answer() {
+        patiently().until(() -> !answers.isEmpty() || !jvm.isAlive());
+        return Objects.requireNonNull(answers.poll(), name + " has ended");
+    }
+
+    static ConditionFactory patiently() {
+        return Awaitility.await().atMost(PATIENCE).pollInSameThread().pollInterval(Duration.ofMillis(5));
+    }
+
+    /** Kills the JVM. */
+    @Override
+    public void close() {
+        jvm.close();
+    }
+}
