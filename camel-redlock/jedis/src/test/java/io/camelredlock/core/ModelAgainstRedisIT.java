@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The model server, on which simulation rests, gives the same answers as a real one to the same commands, whatever happens to the
  * keys in between. {@code -Dmodel.steps=N} for more, {@code -Dmodel.seed=S} for others.
  */
+@Tag("servers")
 class ModelAgainstRedisIT {
 
     @RegisterExtension

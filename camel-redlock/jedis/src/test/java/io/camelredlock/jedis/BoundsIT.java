@@ -70,7 +70,7 @@ final class BoundsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"frozen", "dead", "cut off"})
-    void l29_waitingIsBoundedThoughAllNodesAreGone(String how, RedisNodes nodes) throws Exception {
+    void waitingIsBoundedThoughAllNodesAreGone(String how, RedisNodes nodes) throws Exception {
         List<FaultProxy> links =
                 Stream.of(0, 1, 2).map(i -> nodes.get(i).newProxy()).toList();
         Redlock redlock = Engines.connected(
@@ -111,7 +111,7 @@ final class BoundsIT {
     }
 
     @Test
-    void l107_nodesThatAreGoneInDifferentWaysDoNotAddUp(RedisNodes nodes) throws Exception {
+    void nodesThatAreGoneInDifferentWaysDoNotAddUp(RedisNodes nodes) throws Exception {
         try (FaultProxy silent = nodes.get(2).newProxy()) {
             silent.cut();
             nodes.get(0).kill();
@@ -127,7 +127,7 @@ final class BoundsIT {
     }
 
     @Test
-    void l34_aSilentAndAFrozenNodeSlowDownNothingFromTheFirstCallOn(RedisNodes nodes) throws Exception {
+    void silentAndFrozenNodesDelayNoCall(RedisNodes nodes) throws Exception {
         try (FaultProxy silent = nodes.get(1).newProxy()) {
             silent.cut();
             nodes.get(3).freeze();
@@ -159,7 +159,7 @@ final class BoundsIT {
     }
 
     @Test
-    void l26_aCrowdBehindAFrozenNodeWaitsForNothingAndNoLeaseIsLost(RedisNodes nodes) throws Exception {
+    void aFrozenNodeDelaysNobodyUnderLoad(RedisNodes nodes) throws Exception {
         Redlock redlock =
                 Engines.connected(engines.connect(Engines.at(three(nodes)), Engines.ttl(Duration.ofSeconds(3))));
         List<Lease> held = IntStream.range(0, 20)
@@ -190,7 +190,7 @@ final class BoundsIT {
 
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 1", "1, 3", "3, 0", "3, 1", "3, 3"})
-    void l100_thereAreAsManyAttemptsAsRetriesAndOneMore(int size, int retries, RedisNodes nodes)
+    void thereAreAsManyAttemptsAsRetriesAndOneMore(int size, int retries, RedisNodes nodes)
             throws InterruptedException {
         List<RedisNode> some = nodes.all().subList(0, size);
         String addresses =
@@ -219,7 +219,7 @@ final class BoundsIT {
     }
 
     @Test
-    void l100_troubleIsRetriedTooAndNoPauseFollowsTheLastAttempt(RedisNodes nodes) throws Exception {
+    void troubleIsRetriedTooAndNoPauseFollowsTheLastAttempt(RedisNodes nodes) throws Exception {
         nodes.get(0).kill();
         nodes.get(1).kill();
         Redlock redlock = engines.connect(
@@ -245,7 +245,7 @@ final class BoundsIT {
     }
 
     @Test
-    void l68_noCombinationOfTimesGrantsTwice(RedisNodes nodes) {
+    void noCombinationOfTimesGrantsTwice(RedisNodes nodes) {
         RedlockOptionsBuilder options = Engines.classic(Duration.ofSeconds(2)).driftFactor(0.01);
         Redlock one = Engines.connected(engines.connect(Engines.at(three(nodes)), options));
         Redlock other = Engines.connected(engines.connect(Engines.at(three(nodes)), options));
@@ -280,7 +280,7 @@ final class BoundsIT {
     }
 
     @Test
-    void l68_senselessTimesAreRefusedByName(RedisNodes nodes) {
+    void senselessTimesAreRefusedByName(RedisNodes nodes) {
         Redlock redlock = connect(three(nodes));
         LeaseRequest request = redlock.request("orders");
 

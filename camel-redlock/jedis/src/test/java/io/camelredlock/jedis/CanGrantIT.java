@@ -70,7 +70,7 @@ final class CanGrantIT {
 
     @ParameterizedTest
     @CsvSource({"-evalsha,command evalsha", "-set,command", "resetkeys ~other:*,access to the keys"})
-    void whatAUserMayNotDoIsNamedUntilItMay(String rules, String missing) {
+    void aMissingPermissionIsNamedUntilGranted(String rules, String missing) {
         Redlock redlock = Engines.connected(connect());
 
         try (CapturedLog log = new CapturedLog()) {
@@ -82,7 +82,7 @@ final class CanGrantIT {
     }
 
     @Test
-    void aWrongPasswordIsToldOnce() {
+    void aWrongPasswordIsReportedOnce() {
         try (CapturedLog log = new CapturedLog()) {
             redis.command("ACL", "SETUSER", "worker", "resetpass", ">changed");
             Redlock redlock = connect();
@@ -94,7 +94,7 @@ final class CanGrantIT {
     }
 
     @Test
-    void anotherClusterIdIsToldOnceWithItsCause() {
+    void anotherClusterIdIsReportedOnceWithItsCause() {
         Redlock first = Engines.connected(engines.connect(Engines.options().nodes(redis.address()), Engines.ttl(TTL)));
         assertThat(first.tryAcquire("orders")).isPresent();
         try (CapturedLog log = new CapturedLog()) {

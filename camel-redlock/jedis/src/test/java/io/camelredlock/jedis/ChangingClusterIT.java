@@ -68,7 +68,7 @@ final class ChangingClusterIT {
     }
 
     @Test
-    void whoKnowsBothListsIsLetInByNodesOfEither() {
+    void aClientWithBothListsIsAcceptedByEither() {
         take(before, "one");
         Optional<String> old = config();
 
@@ -78,7 +78,7 @@ final class ChangingClusterIT {
     }
 
     @Test
-    void whoKnowsOnlyTheNewListIsRefusedAndToldTheOption() {
+    void aClientWithOnlyTheNewListIsRefused() {
         take(before, "one");
 
         Answer refused = after.ask(acquire("two", token(1)));
@@ -88,7 +88,7 @@ final class ChangingClusterIT {
     }
 
     @Test
-    void whoKnowsBothLeavesTheOldListToExpire() {
+    void aClientWithBothListsLetsTheOldOneExpire() {
         take(before, "one");
         redis.command("PEXPIRE", CONFIG, Long.toString(LONGEST));
 
@@ -98,7 +98,7 @@ final class ChangingClusterIT {
     }
 
     @Test
-    void whoKnowsBothStandsAmongTheMembersOfEither() {
+    void aClientWithBothListsIsAMemberOfBoth() {
         take(before, "one");
         before.ask(stand("old"));
 
@@ -112,7 +112,7 @@ final class ChangingClusterIT {
     }
 
     @Test
-    void whoIsRefusedByAHolderKeepsItsOwnListAlive() {
+    void aRefusedAttemptKeepsItsListAlive() {
         take(before, "one");
         take(during, "two");
         redis.command("PEXPIRE", CONFIG, Long.toString(LONGEST));
@@ -123,7 +123,7 @@ final class ChangingClusterIT {
     }
 
     @Test
-    void theNodeServesTheNewListWhenNobodyUsedTheOldOneForLong() {
+    void theNewListTakesOverWhenTheOldOneExpires() {
         take(before, "one");
         redis.command("DEL", CONFIG);
 

@@ -23,7 +23,7 @@ final class CheckpointIT {
     final Engines engines = new Engines();
 
     @Test
-    void nothingThatWasHeldBeforeACheckpointIsHeldAfterIt(RedisNodes nodes) throws Exception {
+    void aCheckpointEndsAllLeases(RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(1));
         Lease lease = Engines.hold(redlock, "report");
         Candidate candidate = new Candidate(redlock, "orders").leading();

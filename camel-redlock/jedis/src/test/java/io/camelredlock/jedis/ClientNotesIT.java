@@ -43,7 +43,7 @@ final class ClientNotesIT {
     }
 
     @Test
-    void aMixtureIsToldToBothSidesAndInTheLog(RedisNodes nodes) {
+    void aMismatchIsReportedToBothSides(RedisNodes nodes) {
         try (CapturedLog log = new CapturedLog()) {
             Redlock guarded = connected(nodes, Takeover.GUARDED);
             Redlock classic = connected(nodes, Takeover.CLASSIC);
@@ -57,7 +57,7 @@ final class ClientNotesIT {
 
     /** Engines of tests name their cluster. */
     @Test
-    void whoNamesTheClusterButOtherNodesIsToldSo(RedisNodes nodes) {
+    void aDifferentNodeListIsReported(RedisNodes nodes) {
         String first = nodes.get(0).address();
         String second = nodes.get(1).address();
         Redlock one = engines.connected(first + "," + second, Engines.ttl(TTL));
@@ -69,7 +69,7 @@ final class ClientNotesIT {
     }
 
     @Test
-    void theOrderOfNodesIsNoDifferenceNorIsTheListThatIsLeft(RedisNodes nodes) {
+    void nodeOrderAndPreviousNodesAreNoMismatch(RedisNodes nodes) {
         String first = nodes.get(0).address();
         String second = nodes.get(1).address();
         engines.connected(first + "," + second, Engines.ttl(TTL));
@@ -85,7 +85,7 @@ final class ClientNotesIT {
     }
 
     @Test
-    void itIsOverWhenThoseWhoDifferedAreGone(RedisNodes nodes) {
+    void aMismatchEndsWhenItsClientsLeave(RedisNodes nodes) {
         Redlock guarded = connected(nodes, Takeover.GUARDED);
         Redlock classic = connected(nodes, Takeover.CLASSIC);
         awaitRemarks(guarded, "classic");

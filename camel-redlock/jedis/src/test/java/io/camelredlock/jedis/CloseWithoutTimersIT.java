@@ -37,7 +37,7 @@ final class CloseWithoutTimersIT {
     }
 
     @Test
-    void whatIsHeldIsReleased(RedisNodes nodes) {
+    void heldLocksAreReleased(RedisNodes nodes) {
         Redlock redlock = holding(nodes, new CountedTimers());
 
         close(redlock);

@@ -66,7 +66,7 @@ final class CrashIT {
     }
 
     @Test
-    void l09_l20_aFrozenHolderFindsItselfReplacedAndHarmsNobody(RedisNodes nodes) {
+    void aFrozenHolderFindsItselfReplacedAndHarmsNobody(RedisNodes nodes) {
         try (JvmProcess frozen = leader(nodes)) {
             Candidate next = follower(nodes);
             frozen.send("hold report");
@@ -105,7 +105,7 @@ final class CrashIT {
     }
 
     @Test
-    void l67_whoIsKilledAmidItsWorkLeavesNoKeyWithoutExpiry(RedisNodes nodes) {
+    void aKilledHolderLeavesOnlyExpiringKeys(RedisNodes nodes) {
         for (int kill = 0; kill < (Engines.LONG ? 500 : 6); kill++) {
             lines.clear();
             long before = nodes.get(0).calls("evalsha");
@@ -127,7 +127,7 @@ final class CrashIT {
     }
 
     @Test
-    void l30_aKilledLeaderIsReplacedWhenItsLeaseEnds(RedisNodes nodes) {
+    void aKilledLeaderIsReplacedWhenItsLeaseEnds(RedisNodes nodes) {
         try (JvmProcess killed = leader(nodes)) {
             Candidate next = follower(nodes);
 
@@ -144,7 +144,7 @@ final class CrashIT {
     }
 
     @Test
-    void l30_l99_aLeaderThatIsToldToEndHandsOverAtOnce(RedisNodes nodes) {
+    void aLeaderThatIsToldToEndHandsOverAtOnce(RedisNodes nodes) {
         try (JvmProcess ending = leader(nodes)) {
             Candidate next = follower(nodes);
 
@@ -157,7 +157,7 @@ final class CrashIT {
     }
 
     @Test
-    void l99_aMainMethodThatEndsEndsTheProcess(RedisNodes nodes) {
+    void aMainMethodThatEndsEndsTheProcess(RedisNodes nodes) {
         try (JvmProcess ending = leader(nodes)) {
             ending.send("hold report");
             awaitLine("holds true"::equals);
@@ -169,7 +169,7 @@ final class CrashIT {
     }
 
     @Test
-    void l59_secretsAreInNoLogNoMessageAndNoDescription(RedisNodes nodes) {
+    void secretsAreInNoLogNoMessageAndNoDescription(RedisNodes nodes) {
         String secret = "s3cr3t-that-opens";
         String wrong = "s3cr3t-that-does-not";
         RedisNodes.Builder locked =
@@ -208,7 +208,7 @@ final class CrashIT {
     }
 
     @Test
-    void l83_namesAreResolvedAgainForEveryConnection(RedisNodes nodes, @TempDir Path folder) throws IOException {
+    void namesAreResolvedAgainForEveryConnection(RedisNodes nodes, @TempDir Path folder) throws IOException {
         Path hosts = folder.resolve("hosts");
         Files.writeString(hosts, "127.0.0.1 node-a\n127.0.0.9 node-b\n127.0.0.9 node-c\n127.0.0.1 node-c\n");
         String addresses =

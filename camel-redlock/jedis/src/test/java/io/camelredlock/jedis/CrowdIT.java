@@ -42,7 +42,7 @@ final class CrowdIT {
     }
 
     @Test
-    void l115_everyWaiterIsServedSoonAfterARelease(RedisNodes nodes) {
+    void everyWaiterIsServedSoonAfterARelease(RedisNodes nodes) {
         List<Redlock> both = List.of(onThree(nodes), onThree(nodes));
         AtomicLong releasedNanos = new AtomicLong(System.nanoTime());
         List<Duration> gaps = new CopyOnWriteArrayList<>();
@@ -79,7 +79,7 @@ final class CrowdIT {
     }
 
     @Test
-    void l117_oneThreadMayHoldAThousandNames(RedisNodes nodes) {
+    void oneThreadMayHoldAThousandNames(RedisNodes nodes) {
         Redlock redlock = onThree(nodes);
         List<Lease> leases = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
@@ -96,7 +96,7 @@ final class CrowdIT {
     }
 
     @Test
-    void l97_namesThatAreUsedOnceLeaveOnlyCountersThatExpire(RedisNodes nodes) {
+    void namesThatAreUsedOnceLeaveOnlyCountersThatExpire(RedisNodes nodes) {
         Redlock redlock = onThree(nodes);
         for (int i = 0; i < 20; i++) {
             String batch = "order-" + i + "-";
@@ -122,7 +122,7 @@ final class CrowdIT {
     }
 
     @Test
-    void l99_fiftyStartsAndStopsLeaveNoThread(RedisNodes nodes) {
+    void fiftyStartsAndStopsLeaveNoThread(RedisNodes nodes) {
         onThree(nodes).close();
         Engines.await().until(() -> engineThreads() == 0);
         long others = Thread.activeCount();
@@ -144,7 +144,7 @@ final class CrowdIT {
     }
 
     @Test
-    void l56_restartsUnderTrafficAndRefusalsLeaveNoConnection(RedisNodes nodes) throws InterruptedException {
+    void restartsUnderTrafficAndRefusalsLeaveNoConnection(RedisNodes nodes) throws InterruptedException {
         List<RedisNode> three = nodes.all().subList(0, 3);
         long before = clients(three);
         // who follows a holder waits for a ttl in nearly every round, as the nodes forget everything
@@ -177,7 +177,7 @@ final class CrowdIT {
     }
 
     @Test
-    void l62_aMajorityIsNeededAndEnoughWhateverTheNumberOfNodes(RedisNodes nodes) {
+    void aMajorityIsNeededAndEnoughWhateverTheNumberOfNodes(RedisNodes nodes) {
         for (int size = 1; size <= 5; size++) {
             Redlock redlock = engines.connected(addresses(nodes, size), Engines.ttl(TTL));
             for (int foreign = 0; foreign <= size; foreign++) {

@@ -73,7 +73,7 @@ class EvidenceIT {
     }
 
     @Test
-    void whatVanishedIsToldUntilItsTimeIsOver() {
+    void aVanishedKeyIsReportedUntilItsExpiry() {
         granted();
         redis.command("DEL", KEY);
 
@@ -89,7 +89,7 @@ class EvidenceIT {
     }
 
     @Test
-    void whatIsHealedWasGone() {
+    void aHealedKeyIsReportedAsMissing() {
         granted();
         redis.command("DEL", KEY);
 
@@ -117,7 +117,7 @@ class EvidenceIT {
     }
 
     @Test
-    void whatExpiredInItsTimeHasNotVanished() {
+    void anExpiredKeyHasNotVanished() {
         granted();
         redis.command("DEL", KEY);
         redis.command("HSET", META, "x", Long.toString(now() - 1_000));
@@ -127,7 +127,7 @@ class EvidenceIT {
 
     /** Else one key that somebody else uses would cost every new holder of any lock the wait. */
     @Test
-    void anErrorSaysNothingOfTheMemory() {
+    void anErrorSaysNothingOfTheData() {
         redis.command("RPUSH", "redlock:foreign", "x");
 
         Answer refused = ask(acquire("foreign", MINE));
@@ -168,7 +168,7 @@ class EvidenceIT {
     }
 
     @Test
-    void anIdleNodesClockIsLookedAtEveryQuarterOfTheLongestTtl() {
+    void anIdleNodesClockIsCheckedRegularly() {
         Duration ttl = Duration.ofMillis(800);
         // after an answer that takes longer than driftFactor allows, the next look is not due so late
         RedlockOptionsBuilder options =

@@ -55,7 +55,7 @@ final class ExtensionFaultsIT {
     }
 
     @Test
-    void l01_aTickThatFailsIsRetriedAndNothingIsLost(RedisNodes nodes) {
+    void aTickThatFailsIsRetriedAndNothingIsLost(RedisNodes nodes) {
         Duration ttl = Duration.ofSeconds(5);
         Lease lease = hold(engines.connected(nodes, ttl));
 
@@ -73,7 +73,7 @@ final class ExtensionFaultsIT {
     }
 
     @Test
-    void l01_afterALossTheNextLeaseOfTheSameNameIsExtendedToo(RedisNodes nodes) {
+    void afterALossTheNextLeaseOfTheSameNameIsExtendedToo(RedisNodes nodes) {
         Duration ttl = Duration.ofSeconds(2);
         Redlock redlock = engines.connected(nodes, ttl);
         destroy(nodes, hold(redlock));
@@ -88,7 +88,7 @@ final class ExtensionFaultsIT {
     }
 
     @Test
-    void l09_anExtensionThatArrivesLateChangesNothingForTheNextHolder(RedisNodes nodes) {
+    void aLateExtensionSparesTheNextHolder(RedisNodes nodes) {
         RedlockOptionsBuilder options = Engines.ttl(Duration.ofMillis(600)).maxTtl(Duration.ofSeconds(10));
         NodeLinks links = nodes.links();
         Lease late = hold(engines.connected(links.addresses(), options.driftFactor(0.001)));
@@ -126,7 +126,7 @@ final class ExtensionFaultsIT {
     }
 
     @Test
-    void l11_noExtensionOutlivesItsRelease(RedisNodes nodes) throws Exception {
+    void noExtensionOutlivesItsRelease(RedisNodes nodes) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try (CountedTimers timers = new CountedTimers()) {
             Redlock redlock =
@@ -164,7 +164,7 @@ final class ExtensionFaultsIT {
     }
 
     @Test
-    void l11_noKeyIsProlongedAfterItsRelease(RedisNodes nodes) {
+    void noKeyIsProlongedAfterItsRelease(RedisNodes nodes) {
         Duration ttl = Duration.ofMillis(400);
         Redlock redlock = engines.connected(nodes, ttl);
         for (int i = 0; i < 20; i++) {
@@ -181,7 +181,7 @@ final class ExtensionFaultsIT {
     }
 
     @Test
-    void l42_afterEveryLossTheNextAcquireIsAnOrdinaryOne(RedisNodes nodes) throws InterruptedException {
+    void afterEveryLossTheNextAcquireIsAnOrdinaryOne(RedisNodes nodes) throws InterruptedException {
         Redlock redlock = engines.connected(nodes, Duration.ofMillis(400));
         Candidate candidate = new Candidate(redlock, "orders").leading();
         long lastToken = 0;

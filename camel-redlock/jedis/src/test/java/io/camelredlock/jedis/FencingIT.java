@@ -22,12 +22,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The counters on the nodes (S-F1, S-F5). */
+@Tag("servers")
 class FencingIT {
 
     @RegisterExtension
@@ -73,7 +75,7 @@ class FencingIT {
     }
 
     @Test
-    void l120_everyGrantIsHigherThanTheOneBefore() {
+    void everyGrantIsHigherThanTheOneBefore() {
         long counter = (nodeMillis() + Duration.ofHours(23).toMillis()) * 1_024;
         redis.command("HSET", META, "c", Long.toString(counter));
 
@@ -86,7 +88,7 @@ class FencingIT {
     @ParameterizedTest
     @ValueSource(
             strings = {"9007199254740990", "9223372036854775806", "not a number", "-1", "1e3", "0x10", "nan", " 1", ""})
-    void l120_aCounterThatNoClockExplainsIsNeverCounted(String garbage) {
+    void aCounterThatNoClockExplainsIsNeverCounted(String garbage) {
         redis.command("HSET", META, "c", garbage);
 
         Answer answer = conversation.ask(acquire("job", MINE));

@@ -19,10 +19,12 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node may forget scripts at any time: every call works all the same, at most once, in its order. */
+@Tag("servers")
 class ForgottenScriptsIT {
 
     @RegisterExtension
@@ -46,7 +48,7 @@ class ForgottenScriptsIT {
     }
 
     @Test
-    void l27_everyVerbWorksAtOnceAfterAFlush() {
+    void everyVerbWorksAtOnceAfterAFlush() {
         flush();
         assertThat(conversation.ask(acquire("job", MINE)).outcome()).isEqualTo(Outcome.GRANTED);
         flush();

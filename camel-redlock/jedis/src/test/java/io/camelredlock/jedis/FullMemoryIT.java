@@ -72,7 +72,7 @@ class FullMemoryIT {
     }
 
     @Test
-    void whatIsThereCanBeExtendedHandedOverAndRemoved(RedisNodes nodes) {
+    void anExistingLockSupportsEveryOperation(RedisNodes nodes) {
         RedisNode node = nodes.get(0);
         List<Resource> job = List.of(Resource.lock("job"));
         try (Conversation conversation = Conversation.with(node.address())) {

@@ -25,7 +25,7 @@ final class GrowthIT {
     final Engines engines = new Engines();
 
     @Test
-    void tenThousandCyclesLeaveNeitherHeapNorThreadsNorTimersNorConnections(RedisNodes nodes) {
+    void tenThousandCyclesLeakNothing(RedisNodes nodes) {
         try (CountedTimers timers = new CountedTimers()) {
             Redlock redlock = Engines.connected(
                     engines.connect(Engines.at(nodes.addresses()), Engines.ttl(Duration.ofSeconds(10)), timers));

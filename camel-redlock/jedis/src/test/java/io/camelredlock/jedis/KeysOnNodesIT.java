@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Which keys there are on a node, how long they live, and that everybody else's are left alone (S-N1, S-N3). */
+@Tag("servers")
 class KeysOnNodesIT {
 
     @RegisterExtension
@@ -55,7 +57,7 @@ class KeysOnNodesIT {
     }
 
     @Test
-    void anotherClusterOnTheSameNodeIsNoVoteButAReasonWithBothValues() {
+    void aClusterMismatchNamesBothValues() {
         conversation.ask(acquire("job", MINE));
         JedisOptions elsewhere =
                 Engines.options().nodes(redis.address()).clusterId("elsewhere").build();
@@ -91,7 +93,7 @@ class KeysOnNodesIT {
     }
 
     @Test
-    void l92_foreignDataUnderAKeyIsLeftAloneAndNamed() {
+    void foreignDataUnderAKeyIsLeftAloneAndNamed() {
         redis.command("HSET", KEY, "field", "value");
         redis.command("SET", META.replace("job", "other"), "text");
 

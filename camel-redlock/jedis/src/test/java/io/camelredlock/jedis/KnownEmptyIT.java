@@ -34,7 +34,7 @@ class KnownEmptyIT {
     }
 
     @Test
-    void aNewNodeIsMarkedAsIfItHadAlwaysBeenThereAndItsClientsLeaveThatMarker() {
+    void clientsKeepTheKnownEmptyMarker() {
         mark();
         mark();
         String marker = redis.get(MARKER).orElseThrow();

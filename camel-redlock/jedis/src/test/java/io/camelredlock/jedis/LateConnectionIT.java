@@ -70,7 +70,7 @@ final class LateConnectionIT {
     }
 
     @Test
-    void aConnectionThatIsAlwaysLateIsReplacedButASlowNodeIsNotStormed() {
+    void aLateConnectionIsReplacedWithBackoff() {
         long connections = proxy.connections();
         proxy.delay(Direction.REPLIES, Duration.ofMillis(400));
 

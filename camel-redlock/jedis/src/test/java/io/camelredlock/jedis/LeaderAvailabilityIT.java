@@ -33,7 +33,7 @@ final class LeaderAvailabilityIT {
     }
 
     @Test
-    void l30_closingTheLeadersEngineHandsOverAtOnce(RedisNodes nodes) {
+    void closingTheLeadersEngineHandsOverAtOnce(RedisNodes nodes) {
         Redlock closing = engines.connected(nodes.addresses(), RedlockOptions.builder());
         Candidate leader = new Candidate(closing, "orders").leading();
         Candidate follower = new Candidate(engines.connected(nodes.addresses(), RedlockOptions.builder()), "orders")
@@ -54,7 +54,7 @@ final class LeaderAvailabilityIT {
     }
 
     @Test
-    void l37_whoeverIsDownOrFrozenAtTheStartALeaderAppearsSoonAfterTheirReturn(RedisNodes nodes) {
+    void aLeaderAppearsOnceTheNodesReturn(RedisNodes nodes) {
         List<RedisNode> frozen = nodes.all().subList(0, 3);
         List<RedisNode> dead = nodes.all().subList(3, 6);
         frozen.forEach(RedisNode::freeze);
@@ -101,7 +101,7 @@ final class LeaderAvailabilityIT {
     }
 
     @Test
-    void l43_nodesThatRestartEmptyOneAfterTheOtherChangeNothing(RedisNodes nodes) {
+    void nodesThatRestartEmptyOneAfterTheOtherChangeNothing(RedisNodes nodes) {
         String five = addresses(nodes.all().subList(0, 5));
         List<Candidate> candidates = IntStream.range(0, 3)
                 .mapToObj(i -> new Candidate(engines.connected(five, Engines.ttl(Duration.ofSeconds(3))), "orders"))
@@ -130,7 +130,7 @@ final class LeaderAvailabilityIT {
     }
 
     @Test
-    void l55_killedConnectionsCostNeitherLeadershipNorConnections(RedisNodes nodes) {
+    void killedConnectionsCostNeitherLeadershipNorConnections(RedisNodes nodes) {
         Candidate leader = new Candidate(engines.connected(nodes, Duration.ofSeconds(3)), "orders").leading();
         Candidate follower = new Candidate(engines.connected(nodes, Duration.ofSeconds(3)), "orders").following(leader);
         long wanted = nodes.all().size()
@@ -174,7 +174,7 @@ final class LeaderAvailabilityIT {
     }
 
     @Test
-    void l35_connectionsThatTheNodesCloseWhenIdleCostNothing(RedisNodes nodes) {
+    void connectionsThatTheNodesCloseWhenIdleCostNothing(RedisNodes nodes) {
         List<RedisNode> three = nodes.all().subList(0, 3);
         three.forEach(node -> node.command("CONFIG", "SET", "timeout", "1"));
         try {

@@ -37,7 +37,7 @@ final class LeaderSafetyIT {
     final Engines engines = new Engines();
 
     @Test
-    void l02_aLeaderThatCannotExtendStepsDownInTimeAndIsToldOnce(RedisNodes nodes) {
+    void aCutOffLeaderStepsDownInTime(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(3));
         Candidate leader = new Candidate(redlock, "orders").leading();
         Candidate follower = new Candidate(engines.connected(nodes, Duration.ofSeconds(3)), "orders").following(leader);
@@ -64,7 +64,7 @@ final class LeaderSafetyIT {
     }
 
     @Test
-    void l14_neverTwoLeadersHoweverTheLinksFlap(RedisNodes nodes) {
+    void neverTwoLeadersHoweverTheLinksFlap(RedisNodes nodes) {
         NodeLinks[] links = {nodes.links(), nodes.links()};
         Candidate one = new Candidate(flapping(links[0]), "orders").started();
         Candidate other = new Candidate(flapping(links[1]), "orders").started();
@@ -115,7 +115,7 @@ final class LeaderSafetyIT {
     }
 
     @Test
-    void l16_aSlowListenerHoldsUpNobodyAndNothing(RedisNodes nodes) throws InterruptedException {
+    void aSlowListenerHoldsUpNobodyAndNothing(RedisNodes nodes) throws InterruptedException {
         Duration ttl = Duration.ofSeconds(1);
         Redlock redlock = engines.connected(nodes, ttl);
         SlowListener slow = new SlowListener();
@@ -163,7 +163,7 @@ final class LeaderSafetyIT {
     }
 
     @Test
-    void l72_aStarvedMachineMayCostTheLeadershipButNeverTheTruth(RedisNodes nodes) throws InterruptedException {
+    void cpuStarvationNeverGivesTwoLeaders(RedisNodes nodes) throws InterruptedException {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(3));
         Candidate leader = new Candidate(redlock, "orders").leading();
         CountDownLatch over = new CountDownLatch(1);

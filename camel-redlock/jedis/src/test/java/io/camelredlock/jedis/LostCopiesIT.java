@@ -48,7 +48,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void l46_nodesMayRestartEmptyOneAfterTheOther(RedisNodes nodes) {
+    void nodesMayRestartEmptyOneAfterTheOther(RedisNodes nodes) {
         Lease lease = hold(nodes);
         for (RedisNode node : nodes) {
             restartEmpty(node);
@@ -62,7 +62,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void l46_aLeaseIsNotRebuiltFromOneCopy(RedisNodes nodes) {
+    void aLeaseIsNotRebuiltFromOneCopy(RedisNodes nodes) {
         Lease lease = hold(nodes);
         nodes.get(1).kill();
         nodes.get(2).kill();
@@ -79,7 +79,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void l76_aCopyThatExpiresEarlyIsRepaired(RedisNodes nodes) {
+    void aCopyThatExpiresEarlyIsRepaired(RedisNodes nodes) {
         Lease lease = hold(nodes);
 
         nodes.get(0).command("PEXPIRE", KEY, "1");
@@ -91,7 +91,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void l76_twoCopiesThatExpireEarlyAreALossAtTheNextTick(RedisNodes nodes) {
+    void twoCopiesThatExpireEarlyAreALossAtTheNextTick(RedisNodes nodes) {
         Lease lease = hold(nodes);
 
         // again and again, as the first may be repaired before the second expires
@@ -106,7 +106,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void l76_aCopyThatIsEvictedIsRepaired(RedisNodes nodes) {
+    void aCopyThatIsEvictedIsRepaired(RedisNodes nodes) {
         Lease lease = hold(nodes);
         RedisNode node = nodes.get(0);
         node.command("CONFIG", "SET", "maxmemory-policy", "volatile-ttl");
@@ -134,7 +134,7 @@ final class LostCopiesIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void l92_foreignDataIsNeverTouchedAndNamed(int onNodes, RedisNodes nodes) {
+    void foreignDataIsNeverTouchedAndNamed(int onNodes, RedisNodes nodes) {
         List<RedisNode> foreign = nodes.all().subList(0, onNodes);
         foreign.forEach(node -> node.command("RPUSH", KEY, "theirs"));
         Redlock redlock = engines.connected(nodes, TTL);
@@ -155,7 +155,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void l92_aForeignValueWithoutExpiryIsSomebodyElse(RedisNodes nodes) {
+    void aForeignValueWithoutExpiryIsSomebodyElse(RedisNodes nodes) {
         nodes.forEach(node -> node.command("SET", KEY, "theirs"));
         Redlock redlock = engines.connected(nodes, TTL);
 
@@ -166,7 +166,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void l92_whatIsOverwrittenIsLostAndNotWonBack(RedisNodes nodes) {
+    void anOverwrittenLockStaysLost(RedisNodes nodes) {
         Lease lease = hold(nodes);
 
         nodes.forEach(node -> node.command("SET", KEY, "theirs"));

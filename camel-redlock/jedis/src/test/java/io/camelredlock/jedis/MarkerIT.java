@@ -36,11 +36,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.CommandArguments;
 
 /** The marker of a node's memory: who writes it, and what it tells (S-T2), on a real server. */
+@Tag("servers")
 class MarkerIT {
     @RegisterExtension
     static final RedisNodesExtension REDIS =
@@ -77,7 +79,7 @@ class MarkerIT {
     }
 
     @Test
-    void everyAnswerButThoseToReleasesShowsTheSameMemory() {
+    void everyAnswerButThoseToReleasesShowsTheSameData() {
         Incarnation shown = granted().evidence().incarnation();
 
         Command mint = command(Verb.MINT, List.of(Resource.lock("job")), List.of(MINE), List.of(0L));

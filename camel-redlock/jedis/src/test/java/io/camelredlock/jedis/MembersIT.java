@@ -46,7 +46,7 @@ class MembersIT {
     }
 
     @Test
-    void theScriptNotesWhoStandsAndTellsEverybody() {
+    void theScriptRegistersAndListsMembers() {
         try (Conversation conversation = Conversation.with(redis.address())) {
             assertThat(ids(conversation.ask(stand("a", 9_000)))).containsExactly("a");
             assertThat(redis.pttl(KEY)).isBetween(1L, 9_000L);
@@ -64,7 +64,7 @@ class MembersIT {
     }
 
     @Test
-    void theScriptForgetsWhoseTimeIsOver() {
+    void theScriptDropsExpiredMembers() {
         redis.command("ZADD", KEY, "1", "long gone");
         try (Conversation conversation = Conversation.with(redis.address())) {
             assertThat(ids(conversation.ask(stand("", 0)))).isEmpty();
@@ -72,7 +72,7 @@ class MembersIT {
     }
 
     @Test
-    void aMemberThatCrashedIsForgottenThoughTheClockWasSetBack() {
+    void aCrashedMemberExpiresAfterAClockStep() {
         long ends = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
         redis.command("ZADD", KEY, Long.toString(ends), "crashed");
         try (Conversation conversation = Conversation.with(redis.address())) {
@@ -161,7 +161,7 @@ class MembersIT {
     }
 
     @Test
-    void whoIsGoneWithoutAWordVanishesWhenItsTimeIsOver() {
+    void aSilentMemberExpires() {
         Redlock a = join(Engines.ttl(TTL));
         nodes.forEach(node -> {
             long end = Long.parseLong(node.ask(jedis -> jedis.time().get(0))) * 1000 + 3 * TTL.toMillis();

@@ -54,7 +54,7 @@ final class MisfortuneIT {
     }
 
     @Test
-    void l64_aNodeThatForgotDoesNotGiveTheLockAwayTwice(RedisNodes nodes) throws InterruptedException {
+    void aNodeThatForgotDoesNotGiveTheLockAwayTwice(RedisNodes nodes) throws InterruptedException {
         Lease held = holdAndRestart(nodes);
         Redlock other = Engines.connected(engine(nodes.addresses()));
 
@@ -67,7 +67,7 @@ final class MisfortuneIT {
     }
 
     @Test
-    void l64_aNodeThatKeepsWhatItPromisedRefuses() {
+    void aNodeThatKeepsWhatItPromisedRefuses() {
         try (RedisNodes durable = RedisNodes.builder()
                 .backend(RedisBackend.EMBEDDED)
                 .arguments("--appendonly", "yes", "--appendfsync", "always")
@@ -82,7 +82,7 @@ final class MisfortuneIT {
     }
 
     @Test
-    void l106_aConnectionThatBreaksRightAfterAnAnswerCostsAVoteAndNoLease(RedisNodes nodes) {
+    void aResetCostsAVoteButNoLease(RedisNodes nodes) {
         NodeLinks links = nodes.links();
         Redlock redlock = engine(links.addresses());
         Random random = new Random(106);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/** Signing in, with and without success (L33, L56, L59, L109). */
+/** Signing in, with and without success. */
 class NodeAccessIT {
 
     private static final String SECRET = "open-sesame";
@@ -89,7 +89,7 @@ class NodeAccessIT {
     }
 
     @Test
-    void credentialsThatChangeAreNoticedWithTheNextConnectionAndRecoverByThemselves() {
+    void aChangedPasswordIsNoticedOnReconnect() {
         Conversation conversation = converse(options().password(SECRET));
         conversation.ask(acquire("job", MINE));
         conversation.ask(release("job", MINE));

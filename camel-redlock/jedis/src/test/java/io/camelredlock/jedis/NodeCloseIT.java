@@ -43,7 +43,7 @@ class NodeCloseIT {
     }
 
     @Test
-    void whatWasTakenIsDeliveredBeforeTheEnd() {
+    void queuedCallsAreDeliveredBeforeClosing() {
         Conversation conversation = Conversation.with(redis.address());
         conversation.ask(acquire("job", MINE));
 
@@ -123,7 +123,7 @@ class NodeCloseIT {
     }
 
     @Test
-    void l113_callsThatRaceWithTheEndAreAllAnswered() {
+    void callsThatRaceWithTheEndAreAllAnswered() {
         for (int round = 0; round < 50; round++) {
             Conversation conversation = Conversation.with(redis.address());
             conversation.ask(inspect("job"));

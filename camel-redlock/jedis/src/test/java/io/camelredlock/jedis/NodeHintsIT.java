@@ -24,7 +24,7 @@ class NodeHintsIT {
             RedisNodesExtension.of(RedisNodes.builder().nodes(1).proxied());
 
     @Test
-    void aSlowNodeIsToldOfOnce(RedisNodes nodes) {
+    void aSlowNodeIsLoggedOnce(RedisNodes nodes) {
         try (CapturedLog log = new CapturedLog();
                 Conversation conversation = conversation(nodes)) {
             conversation.awaitOk();
@@ -41,7 +41,7 @@ class NodeHintsIT {
     }
 
     @Test
-    void l76_anEvictionPolicyIsToldOfOnce(RedisNodes nodes) {
+    void anEvictionPolicyIsToldOfOnce(RedisNodes nodes) {
         try (CapturedLog log = new CapturedLog();
                 Conversation conversation = conversation(nodes)) {
             conversation.awaitOk();

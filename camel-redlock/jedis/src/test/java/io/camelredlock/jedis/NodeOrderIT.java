@@ -84,7 +84,7 @@ class NodeOrderIT {
     }
 
     @Test
-    void everyOneOfManyAnswersShowsTheNodesMemory() {
+    void everyOneOfManyAnswersShowsTheNodesData() {
         redis.freeze();
         conversation.send(inspect("job"));
         List<CompletableFuture<Answer>> together = IntStream.range(0, 20)
@@ -102,7 +102,7 @@ class NodeOrderIT {
     }
 
     @Test
-    void l31_aReleaseIsExecutedBehindTheGrantAFrozenNodeHasNotExecutedYet() {
+    void aReleaseFollowsItsGrantOnAFrozenNode() {
         redis.freeze();
         CompletableFuture<Answer> acquired = conversation.send(acquire("job", MINE));
         CompletableFuture<Answer> released = conversation.send(release("job", MINE));
@@ -146,7 +146,7 @@ class NodeOrderIT {
     }
 
     @Test
-    void aSilentNodeFailsItsCallsAfterTheReadTimeOutAndIsLeftForANewConnection() {
+    void aReadTimeoutFailsCallsAndReconnects() {
         long connections = proxy.connections();
         conversation.awaitLook(); // or the next one may be what is waited for
         redis.freeze();
@@ -163,7 +163,7 @@ class NodeOrderIT {
     }
 
     @Test
-    void l49_nothingIsSentTwice() {
+    void nothingIsSentTwice() {
         long before = redis.calls("evalsha");
         conversation.awaitLook(); // or its reply may be the next
         proxy.resetBeforeReply(1);
@@ -178,7 +178,7 @@ class NodeOrderIT {
     }
 
     @Test
-    void l55_aReleaseThatWasNotAnsweredGoesOutFirstOnTheNextConnection() {
+    void anUnansweredReleaseIsResentFirst() {
         conversation.ask(acquire("job", MINE));
         proxy.cut(Direction.REQUESTS);
         CompletableFuture<Answer> released = conversation.send(release("job", MINE));
@@ -244,7 +244,7 @@ class NodeOrderIT {
     }
 
     @Test
-    void l04_noErrorEndsTheThreadOfANode() {
+    void noErrorEndsTheThreadOfANode() {
         conversation.node().submit(new Call(inspect("job"), answer -> {
             throw new AssertionError("worse than an exception");
         }));
@@ -254,7 +254,7 @@ class NodeOrderIT {
     }
 
     @Test
-    void l35_l55_l56_aConnectionThatWasClosedMeanwhileCostsNoVote() {
+    void aConnectionThatWasClosedMeanwhileCostsNoVote() {
         long before = clients();
         for (int i = 0; i < 20; i++) {
             long connections = proxy.connections();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** What may be at an address: every mistake is told in words, and none is a hang or a grant (L83, L111, L119). */
+/** What may be at an address: every mistake is told in words, and none is a hang or a grant. */
 class NodePeersIT {
 
     @RegisterExtension
@@ -50,7 +50,7 @@ class NodePeersIT {
     }
 
     @Test
-    void l111_aHttpServerIsNoNode() throws IOException {
+    void aHttpServerIsNoNode() throws IOException {
         HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.start();
         try (Conversation conversation = brief("localhost:" + http.getAddress().getPort())) {
@@ -64,7 +64,7 @@ class NodePeersIT {
     }
 
     @Test
-    void l119_aPortThatStaysSilentCostsAConnectTimeOut() throws IOException {
+    void aPortThatStaysSilentCostsAConnectTimeOut() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Conversation plain = brief("localhost:" + silent.getLocalPort());
                 Conversation secure = brief("rediss://localhost:" + silent.getLocalPort())) {
@@ -75,14 +75,14 @@ class NodePeersIT {
     }
 
     @Test
-    void l119_redisWithoutTlsIsNoTlsNode() {
+    void redisWithoutTlsIsNoTlsNode() {
         try (Conversation conversation = brief("rediss://" + redis.address())) {
             assertThat(conversation.ask(acquire("job", token(1))).reason()).contains("TLS failed");
         }
     }
 
     @Test
-    void l59_aPasswordWhereNoneIsKnownIsRefusedAndNotRepeated() {
+    void aPasswordWhereNoneIsKnownIsRefusedAndNotRepeated() {
         JedisOptions options =
                 Engines.options().nodes(redis.address()).password("open-sesame").build();
         try (Conversation conversation = Conversation.with(options)) {
@@ -101,7 +101,7 @@ class NodePeersIT {
     }
 
     @Test
-    void tlsWithATrustedCertificateOfTheHostWorksOnBothConnections() throws Exception {
+    void tlsWorksOnBothConnections() throws Exception {
         try (TlsFront front = TlsFront.of(redis.host(), redis.port(), "localhost", folder);
                 Conversation conversation = Conversation.with(tls(front).build())) {
             assertThat(conversation.ask(acquire("job", token(1))).outcome()).isEqualTo(Outcome.GRANTED);
@@ -111,7 +111,7 @@ class NodePeersIT {
     }
 
     @Test
-    void aCertificateOfAnotherHostIsRefusedUnlessAVerifierAcceptsIt() throws Exception {
+    void anotherHostsCertificateNeedsAVerifier() throws Exception {
         try (TlsFront front = TlsFront.of(redis.host(), redis.port(), "elsewhere.example", folder);
                 Conversation careful = Conversation.with(tls(front).build());
                 Conversation generous = Conversation.with(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
-/** What a server may be up to: each is no vote but a reason in words, and is over when the server is well again (L05, L33). */
+/** What a server may be up to: each is no vote but a reason in words, and is over when the server is well again. */
 class NodeStatesIT {
 
     private static final Token MINE = token(1);
@@ -107,7 +107,7 @@ class NodeStatesIT {
     }
 
     @Test
-    void l95_aLoadingNodeIsPatientlyLeftOut() {
+    void aLoadingNodeIsPatientlyLeftOut() {
         restartWith("--key-load-delay", "1000", "--loading-process-events-interval-bytes", "1024");
         redis().command("CONFIG", "SET", "key-load-delay", "0");
         redis().command("DEBUG", "POPULATE", "3000");
@@ -121,7 +121,7 @@ class NodeStatesIT {
     }
 
     @Test
-    void l110_aBusyNodeIsAMissingVoteOnly() {
+    void aBusyNodeIsAMissingVoteOnly() {
         grantsOnce();
         redis().command("CONFIG", "SET", "busy-reply-threshold", "10");
         try (Jedis other = redis().jedis();
@@ -138,7 +138,7 @@ class NodeStatesIT {
     }
 
     @Test
-    void l108_aNodeAtItsLimitOfClientsSaysSoAndIsNotStormed() {
+    void aNodeAtItsLimitOfClientsSaysSoAndIsNotStormed() {
         grantsOnce();
         try (Jedis control = redis().jedis()) {
             control.configSet("maxclients", "1");
@@ -171,7 +171,7 @@ class NodeStatesIT {
     }
 
     @Test
-    void l35_anIdleConnectionThatWasClosedIsReplacedBeforeItIsNeeded() {
+    void aClosedIdleConnectionIsReplacedEarly() {
         conversation.awaitEvent("available", 1);
 
         redis().command("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
@@ -181,7 +181,7 @@ class NodeStatesIT {
     }
 
     @Test
-    void whatIsAskedBeforeTheFirstConnectionIsServedAsSoonAsItStands() {
+    void earlyCallsWaitForTheFirstConnection() {
         try (Conversation cold = Conversation.with(redis().address())) {
             assertThat(cold.ask(Conversation.acquire("cold", MINE)).outcome()).isEqualTo(Outcome.GRANTED);
         }

@@ -45,7 +45,7 @@ final class NodeTroubleIT {
 
     @ParameterizedTest
     @EnumSource
-    void l05_oneNodeInTroubleIsAbsorbed(Trouble trouble, RedisNodes nodes) throws Exception {
+    void oneNodeInTroubleIsAbsorbed(Trouble trouble, RedisNodes nodes) throws Exception {
         RedisNode bad = nodes.get(1);
         Redlock warm = engines.connected(nodes.addresses(), options());
         Lease before = warm.tryAcquire("before").orElseThrow();
@@ -95,7 +95,7 @@ final class NodeTroubleIT {
 
     @ParameterizedTest
     @EnumSource(names = {"LOADING", "PASSWORD_SET", "FULL", "BUSY", "NO_REPLICAS", "READ_ONLY"})
-    void l95_l108_l109_l110_trafficGoesOnAndTheNodeIsBackByItself(Trouble trouble, RedisNodes nodes) throws Exception {
+    void trafficContinuesAndTheNodeRecovers(Trouble trouble, RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), options());
         RedisNode bad = nodes.get(2);
         String key = Engines.key("x");
@@ -127,8 +127,7 @@ final class NodeTroubleIT {
 
     @ParameterizedTest
     @EnumSource(names = {"PASSWORD_SET", "BUSY", "CANNOT_SAVE", "NO_REPLICAS"})
-    void l105_l109_l110_twoNodesInTroubleAreACleanLossWithTheirReason(Trouble trouble, RedisNodes nodes)
-            throws Exception {
+    void twoNodesInTroubleAreACleanLossWithTheirReason(Trouble trouble, RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), options());
         Lease lease = Engines.hold(redlock, "held");
         List<Loss> losses = new ArrayList<>();
@@ -152,7 +151,7 @@ final class NodeTroubleIT {
     }
 
     @Test
-    void l108_aFullNodeIsNotStormed(RedisNodes nodes) throws Exception {
+    void aFullNodeIsNotStormed(RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), options());
         RedisNode full = nodes.get(0);
         long rejected;
@@ -170,7 +169,7 @@ final class NodeTroubleIT {
     }
 
     @Test
-    void l05_l83_aNameThatCannotBeResolvedIsAMissingVote(RedisNodes nodes) throws InterruptedException {
+    void aNameThatCannotBeResolvedIsAMissingVote(RedisNodes nodes) throws InterruptedException {
         Redlock redlock = engines.connect(Engines.at(twoOf(nodes) + ",no-such-host.invalid:6379"), options());
 
         Lease lease = redlock.acquire(redlock.request("orders")).orElseThrow();
@@ -182,7 +181,7 @@ final class NodeTroubleIT {
     }
 
     @Test
-    void l111_whatIsNoRedisIsNamedAndGrantsNothing(RedisNodes nodes) throws Exception {
+    void aNonRedisPeerIsNamedAndGrantsNothing(RedisNodes nodes) throws Exception {
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.start();
         try (FaultProxy silent = nodes.get(0).newProxy()) {
@@ -210,7 +209,7 @@ final class NodeTroubleIT {
     }
 
     @Test
-    void l77_aMemberOfARedisClusterIsAMissingVoteAndThreeAreNone(RedisNodes nodes) throws IOException {
+    void clusterNodesAddressedDirectlyDoNotVote(RedisNodes nodes) throws IOException {
         try (RedisNodes members = RedisNodes.builder()
                 .arguments("--cluster-enabled", "yes")
                 .unknown()

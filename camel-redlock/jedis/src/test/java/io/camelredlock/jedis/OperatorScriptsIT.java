@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The scripts that look whether a lease is kept, and that remove one by force, with each of their replies. */
+@Tag("servers")
 class OperatorScriptsIT {
 
     @RegisterExtension
@@ -105,7 +107,7 @@ class OperatorScriptsIT {
     }
 
     @Test
-    void aGrantIsNamedWithoutItsTokenAndOnlyTheNamedOneIsRemoved() {
+    void forceRemovesOnlyTheNamedGrant() {
         conversation.ask(acquire("job", MINE));
         String mine = conversation.ask(inspect("job")).present().grant();
         conversation.ask(release("job", MINE));
@@ -143,7 +145,7 @@ class OperatorScriptsIT {
     }
 
     @Test
-    void whoWasRemovedIsToldEvenWhenSomebodyElseHasIt() {
+    void aRemovedHolderLearnsItAfterATakeover() {
         conversation.ask(acquire("job", MINE));
         long fence = conversation.ask(extend("job", MINE, 0)).fences().get(0);
         conversation.ask(forceAll("job"));
@@ -156,7 +158,7 @@ class OperatorScriptsIT {
     }
 
     @Test
-    void ofAForeignKeyIsKeptWhenItShouldHaveEnded() {
+    void forceRecordsTheExpiryOfAForeignKey() {
         redis.command("SET", KEY, "foreign", "PX", "5000");
         long begun = nodeMillis();
 
@@ -172,7 +174,7 @@ class OperatorScriptsIT {
     }
 
     @Test
-    void aForeignKeyWithoutEndOrWithALateOneCountsForTheLongestTtl() {
+    void aForeignKeyCountsForAtMostMaxTtl() {
         for (String expiry : List.of("", " PX 3600000")) {
             redis.command("SET", (KEY + " foreign" + expiry).split(" "));
 
@@ -183,7 +185,7 @@ class OperatorScriptsIT {
     }
 
     @Test
-    void whatAnEarlierGrantOfOursLeftBesideAForeignKeyDoesNotHideItsEnd() {
+    void staleMetadataDoesNotHideAForeignExpiry() {
         conversation.ask(acquire("job", MINE));
         redis.command("DEL", KEY);
         redis.command("HSET", META, "x", "1000");

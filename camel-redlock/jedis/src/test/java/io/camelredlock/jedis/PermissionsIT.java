@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a user with few permissions can do, and what is said when one is missing (L96). */
+/** What a user with few permissions can do, and what is said when one is missing. */
 class PermissionsIT {
 
     @RegisterExtension
@@ -57,7 +57,7 @@ class PermissionsIT {
     }
 
     @Test
-    void l96_theDocumentedPermissionsAreEnough() {
+    void theDocumentedPermissionsAreEnough() {
         Conversation conversation = asUser(documented());
         conversation.node().watch(Resource.lock("job"));
         conversation.awaitEvent("watching job", 1);
@@ -71,7 +71,7 @@ class PermissionsIT {
     }
 
     @Test
-    void l96_aUserWhoMayNotAskWhatTheNodeIsVotesAllTheSame() {
+    void aUserWhoMayNotAskWhatTheNodeIsVotesAllTheSame() {
         Conversation conversation = asUser("~* &* +@all -info -client -script");
 
         assertThat(conversation.ask(acquire("job", MINE)).outcome()).isEqualTo(Outcome.GRANTED);
@@ -79,7 +79,7 @@ class PermissionsIT {
     }
 
     @Test
-    void l96_aMissingPermissionIsNamed() {
+    void aMissingPermissionIsNamed() {
         Answer answer = asUser("~* &* +@all -@scripting").ask(acquire("job", MINE));
 
         assertThat(answer.outcome()).isEqualTo(Outcome.FAILED);
@@ -117,7 +117,7 @@ class PermissionsIT {
     }
 
     @Test
-    void aMissingChannelIsToldWithItsLineAndNeedsNoOtherCommands() {
+    void aMissingChannelIsReportedWithItsAclLine() {
         try (CapturedLog log = new CapturedLog()) {
             Conversation conversation = asUser("~* +@all resetchannels");
             conversation.node().watch(Resource.lock("job"));
@@ -132,7 +132,7 @@ class PermissionsIT {
     }
 
     @Test
-    void whoMayNotPublishMayStillRelease() {
+    void releasingNeedsNoPublishPermission() {
         Conversation conversation = asUser("~* +@all resetchannels");
         conversation.ask(acquire("job", MINE));
 
@@ -140,7 +140,7 @@ class PermissionsIT {
     }
 
     @Test
-    void theDocumentedPermissionsAreEnoughToShowTheNodesMemory() {
+    void theDocumentedPermissionsCoverTheDataCheck() {
         Conversation conversation = asUser(
                 documented(),
                 RedlockOptions.builder().takeover(Takeover.GUARDED).build());

@@ -76,7 +76,7 @@ class ProxyIT {
     }
 
     @Test
-    void aMinorityOfDeadServersIsNoMatter() {
+    void aDeadMinorityIsTolerated() {
         Redlock redlock = engine();
         behind.get(0).forEach(RedisNode::kill);
 

@@ -45,7 +45,7 @@ final class ReleaseFaultsIT {
     final Engines engines = new Engines();
 
     @Test
-    void l31_aNodeThatFellSilentIsReleasedToo(RedisNodes nodes) {
+    void aNodeThatFellSilentIsReleasedToo(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, TTL);
         nodes.get(2).freeze();
         Lease lease = redlock.tryAcquire("orders").orElseThrow();
@@ -58,7 +58,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void l27_forgottenScriptsAreNoticedByNobody(RedisNodes nodes) {
+    void forgottenScriptsAreNoticedByNobody(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, TTL);
         for (int round = 0; round < 3; round++) {
             forgetScripts(nodes);
@@ -76,7 +76,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void l27_aRestartBetweenAnyTwoStepsCostsNothing(RedisNodes nodes) {
+    void aRestartBetweenAnyTwoStepsCostsNothing(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes.addresses(), Engines.classic(TTL));
         for (RedisNode node : nodes) {
             restart(node);
@@ -99,7 +99,7 @@ final class ReleaseFaultsIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3})
-    void l49_aGrantWhoseAnswerIsLostIsGivenBackOrUsed(int retries, RedisNodes nodes) throws InterruptedException {
+    void aGrantWhoseAnswerIsLostIsGivenBackOrUsed(int retries, RedisNodes nodes) throws InterruptedException {
         NodeLinks links = nodes.links();
         Redlock redlock = engines.connected(links.addresses(), Engines.ttl(TTL));
         redlock.tryAcquire("warm-up").orElseThrow().release();
@@ -124,7 +124,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void l51_theVerdictOfAReleaseIsTheMajoritys(RedisNodes nodes) {
+    void theVerdictOfAReleaseIsTheMajoritys(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(2));
         Lease first = Engines.hold(redlock, "first");
         Lease second = Engines.hold(redlock, "second");
@@ -150,7 +150,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void l51_l105_nodesThatRefuseToDeleteAreNamedAndNothingIsExtendedAnyMore(RedisNodes nodes) throws Exception {
+    void aRefusedReleaseNamesNodesAndStopsExtending(RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(2));
         Lease lease = Engines.hold(redlock, "orders");
         try (AutoCloseable one = Trouble.CANNOT_SAVE.begin(nodes.get(0), KEY);
@@ -165,7 +165,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void l36_closingReleasesEverythingInOrderAndQuietly(RedisNodes nodes) {
+    void closingReleasesEverythingInOrderAndQuietly(RedisNodes nodes) {
         Duration closing = Duration.ZERO;
         for (int round = 0; round < 20; round++) {
             Redlock redlock =
@@ -194,7 +194,7 @@ final class ReleaseFaultsIT {
     /** As an executor that is shut down now interrupts whoever closes the engine at the end of its work. */
     @ParameterizedTest(name = "interrupted: {0}")
     @ValueSource(booleans = {false, true})
-    void l36_releasesUnderWayAreDeliveredBeforeTheEnd(boolean interrupted, RedisNodes nodes) {
+    void releasesUnderWayAreDeliveredBeforeTheEnd(boolean interrupted, RedisNodes nodes) {
         for (int round = 0; round < 10; round++) {
             Redlock redlock = engines.connected(nodes, TTL);
             List<Lease> leases = IntStream.range(0, 50)
@@ -214,7 +214,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void l36_closingDuringAnOutageIsBounded(RedisNodes nodes) {
+    void closingDuringAnOutageIsBounded(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, TTL);
         new Candidate(redlock, "orders").leading();
         for (int i = 0; i < 20; i++) {
@@ -229,7 +229,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void l113_whoeverRacesWithTheEndIsToldAndLeavesNothing(RedisNodes nodes) throws Exception {
+    void callsRacingWithCloseLeaveNoKey(RedisNodes nodes) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(20);
         for (int round = 0; round < (Engines.LONG ? 200 : 20); round++) {
             Redlock redlock = Engines.connected(engines.connect(

@@ -18,6 +18,7 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A node that was a replica for a moment has other data, on the same server and connection, with the marker that it had: the first
  * answer from them shows it (S-T2).
  */
+@Tag("servers")
 final class ReplacedDataIT {
 
     @RegisterExtension
@@ -57,7 +59,7 @@ final class ReplacedDataIT {
     /** Hazards 9 and 13 in one. */
     @ParameterizedTest(name = "sync over disk {0}, databases swapped {1}")
     @CsvSource({"no, disabled", "yes, disabled", "no, swapdb"})
-    void dataFromAnOlderCopyAreAnotherMemory(String overDisk, String load) {
+    void anOlderCopyIsANewIncarnation(String overDisk, String load) {
         redis.command("CONFIG", "SET", "repl-diskless-load", load);
         copy.command("CONFIG", "SET", "repl-diskless-sync", overDisk.equals("yes") ? "no" : "yes");
         copy.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
@@ -71,7 +73,7 @@ final class ReplacedDataIT {
 
     /** A replica that goes on where it was deletes what the other master did, which evicts or expires keys by rules of its own. */
     @Test
-    void dataFromWhichAnotherMasterDeletedAreAnotherMemory() {
+    void dataChangedByAnotherMasterIsANewIncarnation() {
         replicate(copy, redis);
         copy.command("REPLICAOF", redis.host(), Integer.toString(redis.port()));
         Answer first = session.ask(acquire("job", MINE));

@@ -150,7 +150,7 @@ final class RollingChangeIT {
     }
 
     @Test
-    void withoutTheOptionAChangedListGetsNoVoteAndIsToldWhy(RedisNodes nodes) {
+    void aChangedListNeedsPreviousNodes(RedisNodes nodes) {
         roll(new Setup(addresses(nodes, 0, 1, 2), "", TTL, TTL, TTL));
 
         try (Redlock stranger = new Setup(addresses(nodes, 0, 1, 3), "", TTL, TTL, TTL).connect()) {
@@ -162,7 +162,7 @@ final class RollingChangeIT {
     }
 
     @Test
-    void serversGetOtherAddressesUnderTheIdThatTheirClusterHas(RedisNodes nodes) {
+    void addressesMayChangeUnderOneClusterId(RedisNodes nodes) {
         String old = addresses(nodes, 0, 1, 2);
         JedisOptions before = JedisOptions.builder().nodes(old).build();
         JedisOptions renamed = JedisOptions.builder()

@@ -63,7 +63,7 @@ final class SchemeUpgradeIT {
     }
 
     @Test
-    void whenTheLastOfTheOldReleaseIsGoneTheNodeServesTheNewOne() {
+    void theNewSchemeTakesOverAfterTheLastOldClient() {
         take(1, "one");
         redis.command("DEL", CONFIG); // as it expires when nobody uses it
 

@@ -24,10 +24,12 @@ import java.util.Map;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Each script and each of its replies, on a real server. */
+@Tag("servers")
 class ScriptsIT {
 
     @RegisterExtension
@@ -67,7 +69,7 @@ class ScriptsIT {
     }
 
     @Test
-    void theSecondAcquireIsToldWhoHoldsAndForHowLong() {
+    void aRefusalNamesTheHolderAndItsTtl() {
         conversation.ask(acquire("job", MINE));
 
         Answer answer = conversation.ask(acquire("job", THEIRS));
@@ -149,7 +151,7 @@ class ScriptsIT {
     }
 
     @Test
-    void whatAClockThatWasSetBackLeavesIsCutToTheLongestTtl() {
+    void anExpiryBeyondMaxTtlIsCapped() {
         conversation.ask(acquire("job", MINE));
         redis.command("PEXPIRE", KEY, "3600000");
         redis.command("HSET", META, "x", Long.toString(now() + 3_600_000));
@@ -240,7 +242,7 @@ class ScriptsIT {
     }
 
     @Test
-    void whatVanishedIsKeptAsTheLatestEnd() {
+    void vanishedKeysRecordTheirLatestExpiry() {
         conversation.ask(acquire("job", MINE));
         String ends = meta().get("x");
         redis.command("DEL", KEY);
@@ -252,7 +254,7 @@ class ScriptsIT {
     }
 
     @Test
-    void anOrderlyReleaseVanishesNothing() {
+    void aReleasedKeyDoesNotCountAsVanished() {
         conversation.ask(acquire("job", MINE));
         conversation.ask(release("job", MINE));
 

@@ -52,7 +52,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void aReleaseIsToldAfterTheWishWasConfirmed() {
+    void aSubscriberHearsARelease() {
         watch(JOB);
         conversation.ask(acquire("job", MINE));
 
@@ -74,7 +74,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void whatReleasesNothingTellsNothing() {
+    void aFailedReleasePublishesNothing() {
         watch(JOB);
         watch(Resource.lock("last"));
         conversation.ask(acquire("job", MINE));
@@ -89,7 +89,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void whoNoLongerWatchesIsToldNothing() {
+    void unsubscribingStopsNotifications() {
         watch(JOB);
         watch(Resource.lock("last"));
         conversation.node().unwatch(JOB);
@@ -103,7 +103,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void aRepeatedWishIsConfirmedAgain() {
+    void aRepeatedSubscriptionIsConfirmedAgain() {
         watch(JOB);
 
         conversation.node().watch(JOB);
@@ -112,7 +112,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void aThousandWishesNeedOneConnection() {
+    void aThousandSubscriptionsNeedOneConnection() {
         long before = clients();
 
         for (int i = 0; i < 1_000; i++) {
@@ -129,7 +129,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void afterALostConnectionEveryWishIsConfirmedAgain() {
+    void afterALostConnectionEverySubscriptionIsConfirmedAgain() {
         watch(JOB);
         watch(Resource.lock("other"));
 
@@ -142,7 +142,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void aWishDuringAnOutageIsFulfilledAfterwards() {
+    void aSubscriptionDuringAnOutageIsFulfilledAfterwards() {
         watch(JOB);
         proxy.refuse();
         proxy.reset();

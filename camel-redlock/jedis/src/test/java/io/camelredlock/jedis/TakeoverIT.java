@@ -94,8 +94,7 @@ class TakeoverIT {
 
     @ParameterizedTest
     @EnumSource
-    void afterAMajorityForgotTheNextHolderWaitsUntilNobodyCanHold(Amnesia amnesia, RedisNodes nodes)
-            throws InterruptedException {
+    void theNextHolderWaitsAfterAMajorityLostData(Amnesia amnesia, RedisNodes nodes) throws InterruptedException {
         NodeLinks links = nodes.links();
         Redlock one = engine(links.addresses());
         Redlock other = engine(nodes);
@@ -138,7 +137,7 @@ class TakeoverIT {
     }
 
     @Test
-    void l76_nodesThatMayEvictLocksAreNoEvidenceAndNamed(RedisNodes nodes) {
+    void nodesThatMayEvictLocksAreNoEvidenceAndNamed(RedisNodes nodes) {
         nodes.forEach(node -> node.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru"));
         nodes.forEach(node -> node.command("CONFIG", "SET", "maxmemory", "100mb"));
         Redlock redlock = engine(nodes);

@@ -27,7 +27,7 @@ class RedisNodesExtensionIT {
     }
 
     @Test
-    void aStaticFieldMeansOneSetOfNodesPerClassCleanedBetweenTests() {
+    void aStaticFieldSharesCleanedNodes() {
         run(PerClass.class).assertStatistics(tests -> tests.succeeded(3).failed(0));
 
         assertThat(new HashSet<>(SEEN)).hasSize(1);

@@ -51,7 +51,7 @@ class RedisNodesIT {
     }
 
     @Test
-    void aFrozenNodeAcceptsButDoesNotAnswerAndCatchesUpWhenThawed(RedisNodes nodes) {
+    void aFrozenNodeCatchesUpWhenThawed(RedisNodes nodes) {
         RedisNode node = nodes.get(1);
         try (Jedis client = new Jedis(node.host(), node.port())) {
             client.ping();
