@@ -6,26 +6,28 @@ import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
 
 /**
- * Everything that can be set on an engine, checked as a whole: a contradiction is refused before anything is sent, with a
- * message that names the option, its value and the rule. Immutable; start from {@link #defaults()} or {@link #builder()}.
+ * The options of an engine. The constructor refuses contradictions with a message that names the option, its value and the rule.
+ * Immutable; start from {@link #defaults()} or {@link #builder()}.
  *
  * @param ttl how long a node keeps a grant; at least 100 ms. Default 10 s
- * @param maxTtl the longest ttl anybody uses on these nodes, a constant of the cluster. Default: the ttl
- * @param previousMaxTtl the {@code maxTtl} of clients that are not restarted yet, while it is changed: until all clients have the
- *     new one and this is left out again, the ttl is at most the shorter of both. Default: {@code maxTtl}
- * @param takeover what a new holder must know before it begins. Default guarded
- * @param driftFactor the part of {@code maxTtl} given up for clocks that run at different rates, in [0.001, 0.5). Default
- *     0.01
+ * @param maxTtl the longest ttl that a lease may have; the same in all members, unless {@code mixedTtl} applies. Default: the ttl
+ * @param previousMaxTtl the former {@code maxTtl} during a rolling change of it. While it is set, the ttl is at most the shorter of
+ *     the two. Default: {@code maxTtl}
+ * @param takeover the evidence that a new holder needs before it begins. Default guarded
+ * @param driftFactor the part of {@code maxTtl} reserved for clocks that run at different rates, in [0.001, 0.5). Default 0.01
  * @param nodeTimeout how long one vote may take; at most a quarter of the ttl. Default ttl/20 within 50–500 ms
- * @param timeout how long {@code acquire} goes on trying. Default 30 s
- * @param retryCount attempts after the first; {@link #UNLIMITED} within {@code timeout} is the default
- * @param retryDelay the pause between attempts when nothing better is known; at least 1 ms. Default 200 ms
- * @param retryJitter the most that is added to a pause at random, so that contenders part. Default 200 ms
- * @param extendPeriod how often a lease is extended. Default ttl/4
+ * @param timeout how long {@code acquire} keeps trying. Default 30 s
+ * @param retryCount the number of attempts after the first. Default {@link #UNLIMITED} within {@code timeout}
+ * @param retryDelay the pause between attempts when the engine cannot tell when the lock will be free; at least 1 ms. Default 200 ms
+ * @param retryJitter the longest random addition to a pause, which spreads out contenders. Default 200 ms
+ * @param extendPeriod how often the engine extends a lease. Default ttl/4
  * @param stepDownMargin how long before the deadline a leader steps down. Default ttl/5
- * @param memberId who this is, shown to others; every engine adds something random. Default {@code host-pid}
+ * @param memberId the name that other members see; every engine adds a random suffix. Default {@code host-pid}
  * @param fencing whether grants carry a fencing token. Default true
- * @param notifications whether waiters are woken by the nodes. Default true
+ * @param notifications whether the nodes wake waiters. Default true
+ * @param mixedTtl whether other members may use any ttl from {@link #SHORTEST_MIXED_TTL} to {@link #LONGEST_MIXED_TTL}. A takeover
+ *     wait then lasts for the longest of them. The builder turns it on if the ttl lies in that range, neither {@code maxTtl} nor
+ *     {@code previousMaxTtl} is set, and {@code takeover} is not strict
  */
 public record RedlockOptions(
         Duration ttl,
@@ -42,10 +44,17 @@ public record RedlockOptions(
         Duration stepDownMargin,
         String memberId,
         boolean fencing,
-        boolean notifications) {
+        boolean notifications,
+        boolean mixedTtl) {
 
     /** As many attempts as {@code timeout} allows. */
     public static final int UNLIMITED = -1;
+
+    /** The shortest ttl that members can mix without setting {@code maxTtl}. A shorter ttl keeps its short takeover wait. */
+    public static final Duration SHORTEST_MIXED_TTL = Duration.ofSeconds(5);
+
+    /** The longest such ttl. It is a constant because nodes that lost their data cannot tell which ttls are in use (S-N5). */
+    public static final Duration LONGEST_MIXED_TTL = Duration.ofSeconds(20);
 
     /** A node reports its clock in whole milliseconds, and its answer takes time to arrive. */
     private static final Duration LEAST_CLOCK_ALLOWANCE = Duration.ofMillis(10);
@@ -78,6 +87,9 @@ public record RedlockOptions(
         OptionRules.atLeast("extendPeriod", extendPeriod, Duration.ofMillis(10));
         OptionRules.atLeast("stepDownMargin", stepDownMargin, Duration.ZERO);
         OptionRules.roomToExtend(ttl, drift, stepDownMargin, extendPeriod);
+        if (mixedTtl && !(isMixable(maxTtl) && maxTtl.equals(previousMaxTtl))) {
+            throw new IllegalArgumentException("mixedTtl needs a maxTtl of 5 to 20 s and no other previousMaxTtl");
+        }
         if (memberId.isBlank()) {
             throw new IllegalArgumentException("memberId must not be blank");
         }
@@ -86,12 +98,52 @@ public record RedlockOptions(
         }
     }
 
+    /** The options of a member whose {@code maxTtl} is the same as that of all others. */
+    public RedlockOptions(
+            Duration ttl,
+            Duration maxTtl,
+            Duration previousMaxTtl,
+            Takeover takeover,
+            double driftFactor,
+            Duration nodeTimeout,
+            Duration timeout,
+            int retryCount,
+            Duration retryDelay,
+            Duration retryJitter,
+            Duration extendPeriod,
+            Duration stepDownMargin,
+            String memberId,
+            boolean fencing,
+            boolean notifications) {
+        this(
+                ttl,
+                maxTtl,
+                previousMaxTtl,
+                takeover,
+                driftFactor,
+                nodeTimeout,
+                timeout,
+                retryCount,
+                retryDelay,
+                retryJitter,
+                extendPeriod,
+                stepDownMargin,
+                memberId,
+                fencing,
+                notifications,
+                false);
+    }
+
+    static boolean isMixable(Duration ttl) {
+        return ttl.compareTo(SHORTEST_MIXED_TTL) >= 0 && ttl.compareTo(LONGEST_MIXED_TTL) <= 0;
+    }
+
     /** The defaults. */
     public static RedlockOptions defaults() {
         return builder().build();
     }
 
-    /** Options to be set one by one; what is not set follows from the ttl. */
+    /** A builder, which derives unset options from the ttl. */
     public static RedlockOptionsBuilder builder() {
         return new RedlockOptionsBuilder();
     }
@@ -102,15 +154,15 @@ public record RedlockOptions(
      */
     public Duration drift() {
         Duration least = Validity.drift(LEAST_CLOCK_ALLOWANCE, 1);
-        return longer(Validity.drift(longestMaxTtl(), driftFactor), least);
+        return longer(Validity.drift(longer(maxTtl, previousMaxTtl), driftFactor), least);
     }
 
-    /** The longest ttl that any client may use, those that are not restarted yet included. */
+    /** The longest ttl that any member may use, and so the length of a takeover wait. */
     public Duration longestMaxTtl() {
-        return longer(maxTtl, previousMaxTtl);
+        return mixedTtl ? LONGEST_MIXED_TTL : longer(maxTtl, previousMaxTtl);
     }
 
-    /** What the clients that allow for the shortest ttl go by, those that are not restarted yet included. */
+    /** The shorter of {@code maxTtl} and {@code previousMaxTtl}: the longest ttl that this member may use. */
     public Duration shortestMaxTtl() {
         return maxTtl.compareTo(previousMaxTtl) < 0 ? maxTtl : previousMaxTtl;
     }
@@ -121,7 +173,7 @@ public record RedlockOptions(
 
     /**
      * An answer that takes longer than this, {@code driftFactor × maxTtl / 4} but at least 2.5 ms, does not tell whether the node's
-     * clock is right (S-T4). Two looks tell it to within the sum of their times, which must not exceed what the clock may have moved.
+     * clock is right (S-T4). The durations of two samples add up to their error, which must stay within the tolerated step.
      */
     public Duration slowestLook() {
         Duration allowance =

@@ -141,7 +141,13 @@ public final class RedlockOptionsBuilder {
                 stepDownMargin == null ? ttl.dividedBy(5) : stepDownMargin,
                 MemberId.name(memberId),
                 fencing,
-                notifications);
+                notifications,
+                mixesTtl());
+    }
+
+    /** Strict takeover waits at every change of holder, so it keeps the wait as short as its own ttl allows. */
+    private boolean mixesTtl() {
+        return maxTtl == null && previousMaxTtl == null && takeover != Takeover.STRICT && RedlockOptions.isMixable(ttl);
     }
 
     /** ttl/20 within 50–500 ms, and for a very short ttl no more than the quarter of it that the rule allows. */

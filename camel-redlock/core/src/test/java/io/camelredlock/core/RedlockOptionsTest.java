@@ -164,6 +164,22 @@ class RedlockOptionsTest {
                 .hasMessageContaining("1024");
     }
 
+    @ParameterizedTest
+    @CsvSource({"4999, 4999", "5000, 20000", "10000, 20000", "20000, 20000", "20001, 20001"})
+    void withoutMaxTtlAMemberAllowsForEveryTtlThatItCanMeet(long ttlMillis, long longestMillis) {
+        Duration ttl = Duration.ofMillis(ttlMillis);
+        RedlockOptions unset = RedlockOptions.builder().ttl(ttl).build();
+        RedlockOptions set = RedlockOptions.builder().ttl(ttl).maxTtl(ttl).build();
+        RedlockOptions strict =
+                RedlockOptions.builder().ttl(ttl).takeover(Takeover.STRICT).build();
+
+        assertThat(MemberId.makeUnique(unset).longestMaxTtl()).hasMillis(longestMillis);
+        assertThat(unset.maxTtl()).isEqualTo(ttl);
+        assertThat(unset.drift()).isEqualTo(set.drift());
+        assertThat(set.longestMaxTtl()).isEqualTo(ttl);
+        assertThat(strict.longestMaxTtl()).isEqualTo(ttl);
+    }
+
     @Test
     void tokensAreHiddenWhereverTheyArePrinted() {
         Token token = Tokens.next(new java.util.Random(1));

@@ -52,6 +52,7 @@ public final class MemberId {
                 options.stepDownMargin(),
                 unique(options.memberId()),
                 options.fencing(),
-                options.notifications());
+                options.notifications(),
+                options.mixedTtl());
     }
 }

@@ -24,6 +24,7 @@ class NodeHistoryTest {
     private static final long TOLERANCE = 50; // half of 1 %
     private final NodeHistory history = new NodeHistory(
             RedlockOptions.builder()
+                    .maxTtl(Duration.ofSeconds(10))
                     .ttl(Duration.ofMillis(LONGEST))
                     .takeover(Takeover.GUARDED)
                     .build(),
