@@ -77,7 +77,7 @@
   </build>
 
   <profiles>
-    <!-- ./mvnw -Dfast -Prun -pl camel-redlock/benchmarks -am package [-Dbenchmarks="quick WakeUp"] -->
+    <!-- ./mvnw -Dfast -Prun -pl camel-redlock/benchmarks -am package [-Dbenchmarks="quick Pairs"] -->
     <profile>
       <id>run</id>
       <build>

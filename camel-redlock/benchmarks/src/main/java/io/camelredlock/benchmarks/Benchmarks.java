@@ -8,20 +8,21 @@ import java.util.List;
 
 /**
  * Runs benchmarks one after the other, each in a JVM of its own: those named as arguments, or all of them. {@code quick} among the
- * arguments makes each short. The exit status is 0 if all came to their end.
+ * arguments makes each short. The exit status is 0 if all finished.
  */
 public final class Benchmarks {
 
     private static final String QUICK = "quick";
     private static final String EVERYTHING = "all";
     private static final List<String> ALL = List.of(
-            "FaultyNodes",
-            "Throughput",
+            "Pairs",
+            "NextHolder",
+            "NextLeader",
+            "ManyLeases",
+            "ManyWaiters",
             "TakeoverCost",
-            "WakeUp",
             "Namespaces",
             "LeaseQuestions",
-            "ViewEvents",
             "RouteSteps",
             "ManyKeys");
     private static final Duration LONGEST = Duration.ofHours(1);

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** What all contestants agree on about those who call them. */
+/** The lock names and tokens of the callers. */
 final class Callers {
 
     private Callers() {}
 
-    /** What that caller locks, apart from all others: who releases need not have waited for every node. */
+    /** Each contestant has its own names, because a release may still be under way when the next lap starts. */
     static String resource(Contestant contestant, int caller) {
         return contestant.name() + "-" + caller;
     }
@@ -16,7 +17,7 @@ final class Callers {
     /** A token like the engine's, but from a cheap source: nobody else wants these locks. */
     static String token() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        return String.format("%016x%016x", random.nextLong(), random.nextLong());
+        return HexFormat.of().toHexDigits(random.nextLong()) + HexFormat.of().toHexDigits(random.nextLong());
     }
 
     static IllegalStateException refused() {

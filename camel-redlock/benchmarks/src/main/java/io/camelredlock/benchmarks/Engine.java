@@ -2,6 +2,7 @@
 package io.camelredlock.benchmarks;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptions;
@@ -12,7 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The engine of this project. */
-final class Engine implements Contestant {
+final class Engine implements LockClient {
+
+    static final String NAME = "camel-redlock";
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -56,6 +59,20 @@ final class Engine implements Contestant {
     public Runnable acquire(int caller) {
         Lease lease = redlock.tryAcquire(Callers.resource(this, caller)).orElseThrow(Callers::refused);
         return lease::release;
+    }
+
+    @Override
+    public Runnable lock(String resource) throws InterruptedException {
+        Lease lease = redlock.acquire(redlock.request(resource).timeout(LeaseRequest.FOREVER))
+                .orElseThrow();
+        return lease::release;
+    }
+
+    @Override
+    public void hold(String resource) throws InterruptedException {
+        if (redlock.acquire(redlock.request(resource).autoExtend(true)).isEmpty()) {
+            throw Callers.refused();
+        }
     }
 
     @Override

@@ -1,101 +1,65 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
-import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 
-/** So many callers that do nothing but acquire and release, for a while, by one contestant. */
-final class Race implements AutoCloseable {
+/** Threads that acquire and release their own locks as fast as one contestant allows. */
+final class Race {
 
-    /** What came of it. */
-    record Lap(Samples acquire, Samples pair, long elapsedNanos, Usage before, Usage after) {
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "caller");
+        thread.setDaemon(true);
+        return thread;
+    });
 
-        double pairsPerSecond() {
-            return pair.size() * 1e9 / elapsedNanos;
-        }
+    private final Samples acquires = new Samples();
+    private final Samples pairs = new Samples();
+    private final LongAdder failures = new LongAdder();
 
-        double clientMicrosPerPair() {
-            return (after.clientNanos() - before.clientNanos()) / 1e3 / pair.size();
-        }
+    private Race() {}
 
-        double nodeMicrosPerPair() {
-            return (after.nodeMicros() - before.nodeMicros()) / pair.size();
-        }
-
-        Row row() {
-            return new Row()
-                    .with("pairsPerSecond", pairsPerSecond())
-                    .with("acquireMedianUs", acquire.medianMicros())
-                    .with("pairMedianUs", pair.medianMicros())
-                    .with("pairP99Us", pair.p99Micros())
-                    .with("clientCpuUsPerPair", clientMicrosPerPair())
-                    .with("nodesCpuUsPerPair", nodeMicrosPerPair());
-        }
-    }
-
-    private final RedisNodes nodes;
-    private final int callers;
-    private final ExecutorService threads;
-
-    Race(RedisNodes nodes, int callers) {
-        this.nodes = nodes;
-        this.callers = callers;
-        this.threads = Executors.newFixedThreadPool(callers);
-    }
-
-    Lap run(Contestant contestant, Duration length) {
-        Usage before = Usage.now(nodes);
+    static Lap run(Contestant contestant, int callers, Duration length) {
+        Race race = new Race();
+        long cpuBefore = Usage.clientNanosNow();
         long start = System.nanoTime();
-        long end = start + length.toNanos();
-        List<Future<Samples[]>> running = new ArrayList<>();
-        for (int i = 0; i < callers; i++) {
-            int caller = i;
-            running.add(threads.submit(() -> call(contestant, caller, end)));
-        }
-        Samples acquire = new Samples();
-        Samples pair = new Samples();
-        for (Future<Samples[]> one : running) {
-            Samples[] samples = result(one);
-            acquire.addAll(samples[0]);
-            pair.addAll(samples[1]);
-        }
-        long elapsed = System.nanoTime() - start;
-        Usage after = Usage.now(nodes);
+        IntStream.range(0, callers)
+                .mapToObj(caller -> CompletableFuture.runAsync(
+                        () -> race.call(contestant, caller, start + length.toNanos()), THREADS))
+                .toList()
+                .forEach(CompletableFuture::join);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        double cpuMicros = (Usage.clientNanosNow() - cpuBefore) / 1e3;
         contestant.rest();
-        return new Lap(acquire, pair, elapsed, before, after);
+        return new Lap(
+                race.pairs.size(),
+                seconds,
+                race.acquires.medianMicros(),
+                race.pairs.medianMicros(),
+                cpuMicros,
+                race.failures.sum());
     }
 
-    private static Samples[] call(Contestant contestant, int caller, long end) {
-        Samples acquire = new Samples();
-        Samples pair = new Samples();
-        long start = System.nanoTime();
-        while (start - end < 0) {
-            Runnable release = contestant.acquire(caller);
-            acquire.add(System.nanoTime() - start);
-            release.run();
-            long done = System.nanoTime();
-            pair.add(done - start);
-            start = done;
+    private void call(Contestant contestant, int caller, long end) {
+        Samples ownAcquires = new Samples();
+        Samples ownPairs = new Samples();
+        for (long start = System.nanoTime(); start - end < 0; start = System.nanoTime()) {
+            try {
+                Runnable release = contestant.acquire(caller);
+                ownAcquires.add(System.nanoTime() - start);
+                release.run();
+                ownPairs.add(System.nanoTime() - start);
+            } catch (RuntimeException failed) {
+                failures.increment();
+            }
         }
-        return new Samples[] {acquire, pair};
-    }
-
-    private static Samples[] result(Future<Samples[]> future) {
-        try {
-            return future.get();
-        } catch (InterruptedException | ExecutionException failed) {
-            throw new IllegalStateException(failed);
+        synchronized (this) {
+            acquires.addAll(ownAcquires);
+            pairs.addAll(ownPairs);
         }
-    }
-
-    @Override
-    public void close() {
-        threads.shutdown();
     }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.redisson.Redisson;
 import org.redisson.RedissonRedLock;
 import org.redisson.api.RLock;
@@ -12,7 +12,9 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
 /** Redisson's RedLock over one client for each node, with Redisson's defaults. */
-final class RedissonRedLocks implements Contestant {
+final class RedissonRedLocks implements LockClient {
+
+    static final String NAME = "Redisson";
 
     private static final long TTL_SECONDS = 10;
 
@@ -21,28 +23,40 @@ final class RedissonRedLocks implements Contestant {
 
     private final List<RedissonClient> clients;
 
-    RedissonRedLocks(RedisNodes nodes) {
-        clients = nodes.stream().map(RedissonRedLocks::client).toList();
+    RedissonRedLocks(String addresses) {
+        clients = Stream.of(addresses.split(",")).map(RedissonRedLocks::client).toList();
     }
 
-    private static RedissonClient client(RedisNode node) {
+    private static RedissonClient client(String address) {
         Config config = new Config();
-        config.useSingleServer().setAddress("redis://" + node.address());
+        config.useSingleServer().setAddress("redis://" + address);
+        config.setLockWatchdogTimeout(3 * ManyLeases.PERIOD.toMillis()); // it extends after a third
         return Redisson.create(config);
     }
 
     @Override
     public String name() {
-        return "Redisson RedLock";
+        return NAME;
     }
 
     @Override
-    @SuppressWarnings("deprecation") // it is deprecated in favour of nothing that asks several masters
     public Runnable acquire(int caller) {
-        RLock[] locks = clients.stream()
-                .map(client -> client.getLock(Callers.resource(this, caller)))
-                .toArray(RLock[]::new);
-        RLock all = new RedissonRedLock(locks);
+        return lock(Callers.resource(this, caller));
+    }
+
+    @Override
+    public void hold(String name) {
+        clients.stream()
+                .map(client -> client.getLock(name).lockAsync().toCompletableFuture())
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Redisson has no other lock that needs only a majority of masters
+    public Runnable lock(String name) {
+        RLock[] locks = clients.stream().map(client -> client.getLock(name)).toArray(RLock[]::new);
+        RLock all = locks.length == 1 ? locks[0] : new RedissonRedLock(locks);
         if (!tryLock(all)) {
             throw Callers.refused();
         }

@@ -38,9 +38,7 @@ final class RouteSteps {
     private static void compete(
             RedisNodes nodes, int callers, List<Contestant> contestants, boolean quick, Report report) {
         Duration lap = Duration.ofMillis(quick ? 400 : 600);
-        try (Race race = new Race(nodes, callers)) {
-            Runner.compete(race, contestants, quick ? 3 : 15, lap)
-                    .forEach(runner -> report.add(runner.row(NODES, callers)));
-        }
+        Runner.compete(nodes, Runner.of(contestants, callers, lap), quick ? 3 : 15)
+                .forEach(row -> report.add(row.with("callers", callers)));
     }
 }

@@ -1,82 +1,83 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
-/** One contestant and its laps, each beside one of the first contestant. Not safe for use by several threads. */
+/** One contestant and its laps. Contestants take turns, so that other work on the machine slows all of them alike. */
 final class Runner {
 
-    private static final int WARM_UP_LAPS = 5;
+    private static final int WARM_UP_LAPS = 2;
 
-    private final Contestant contestant;
-    private final List<Race.Lap> laps = new ArrayList<>();
-    private final List<Double> timesAcquire = new ArrayList<>();
-    private final List<Double> timesLatency = new ArrayList<>();
-    private final List<Double> timesThroughput = new ArrayList<>();
-    private final List<Double> timesNodesCpu = new ArrayList<>();
-    private final Samples acquire = new Samples();
-    private final Samples pair = new Samples();
+    private final String name;
+    private final Supplier<Lap> race;
+    private final List<Lap> laps = new ArrayList<>();
+    private double nodeMicros;
 
-    Runner(Contestant contestant) {
-        this.contestant = contestant;
+    Runner(String name, Supplier<Lap> race) {
+        this.name = name;
+        this.race = race;
     }
 
-    /** By turns, so many laps each after those for the compiler. */
-    static List<Runner> compete(Race race, List<Contestant> contestants, int laps, Duration lap) {
-        List<Runner> runners = contestants.stream().map(Runner::new).toList();
-        for (int i = 0; i < WARM_UP_LAPS + laps; i++) {
-            for (Runner runner : runners) {
-                Race.Lap done = race.run(runner.contestant, lap);
-                if (i >= WARM_UP_LAPS) {
-                    runner.add(done, runners.get(0));
-                }
-            }
+    /** Runners for contestants in this JVM. */
+    static List<Runner> of(List<Contestant> contestants, int callers, Duration lap) {
+        return contestants.stream()
+                .map(each -> new Runner(each.name(), () -> Race.run(each, callers, lap)))
+                .toList();
+    }
+
+    /** Returns one row per runner. The ratios compare each lap with the same lap of the first runner. */
+    static List<Row> compete(RedisNodes nodes, List<Runner> runners, int laps) {
+        for (int i = 0; i < WARM_UP_LAPS; i++) {
+            runners.forEach(Runner::warmUp);
         }
-        return runners;
+        for (int i = 0; i < laps; i++) {
+            runners.forEach(runner -> runner.lap(nodes));
+        }
+        return runners.stream()
+                .map(runner -> runner.row(runners.get(0)).with("nodes", nodes.size()))
+                .toList();
     }
 
-    /** A lap that follows one of the reference. */
-    void add(Race.Lap lap, Runner reference) {
-        laps.add(lap);
-        acquire.addAll(lap.acquire());
-        pair.addAll(lap.pair());
-        Race.Lap beside = reference.laps.get(reference.laps.size() - 1);
-        timesAcquire.add(lap.acquire().medianMicros() / beside.acquire().medianMicros());
-        timesLatency.add(lap.pair().medianMicros() / beside.pair().medianMicros());
-        timesThroughput.add(lap.pairsPerSecond() / beside.pairsPerSecond());
-        timesNodesCpu.add(lap.nodeMicrosPerPair() / beside.nodeMicrosPerPair());
+    private Lap warmUp() {
+        return race.get();
     }
 
-    Row row(int nodes, int callers) {
+    private void lap(RedisNodes nodes) {
+        Usage before = Usage.now(nodes);
+        laps.add(race.get());
+        nodeMicros += Usage.now(nodes).nodeMicros() - before.nodeMicros();
+    }
+
+    private Row row(Runner base) {
         return new Row()
-                .with("nodes", nodes)
-                .with("callers", callers)
-                .with("contestant", contestant.name())
-                .with("pairsPerSecond", median(Race.Lap::pairsPerSecond))
-                .with("acquireMedianUs", acquire.medianMicros())
-                .with("pairMedianUs", pair.medianMicros())
-                .with("pairP99Us", pair.p99Micros())
-                .with("clientCpuUsPerPair", median(Race.Lap::clientMicrosPerPair))
-                .with("nodesCpuUsPerPair", median(Race.Lap::nodeMicrosPerPair))
-                .with("timesAcquire", median(timesAcquire))
-                .with("timesLatency", median(timesLatency))
-                .with("timesThroughput", median(timesThroughput))
-                .with("timesNodesCpu", median(timesNodesCpu));
+                .with("client", name)
+                .with("pairsPerSecond", median(figures(Lap::pairsPerSecond)))
+                .with("pairUs", median(figures(Lap::pairMicros)))
+                .with("clientCpuUs", median(figures(lap -> lap.cpuMicros() / lap.pairs())))
+                .with("nodesCpuUs", nodeMicros / figures(Lap::pairs).sum())
+                .with("timesLatency", ratio(Lap::pairMicros, base))
+                .with("timesThroughput", ratio(Lap::pairsPerSecond, base))
+                .with("failures", (long) figures(Lap::failures).sum());
     }
 
-    private double median(ToDoubleFunction<Race.Lap> figure) {
-        return median(laps.stream().map(figure::applyAsDouble).toList());
+    private DoubleStream figures(ToDoubleFunction<Lap> figure) {
+        return laps.stream().mapToDouble(figure);
     }
 
-    private static double median(List<Double> figures) {
-        double[] sorted =
-                figures.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-        return sorted.length == 0
-                ? Double.NaN
-                : Arrays.stream(sorted).skip(sorted.length / 2).findFirst().orElseThrow();
+    private double ratio(ToDoubleFunction<Lap> figure, Runner base) {
+        return median(IntStream.range(0, laps.size())
+                .mapToDouble(i -> figure.applyAsDouble(laps.get(i)) / figure.applyAsDouble(base.laps.get(i))));
+    }
+
+    private static double median(DoubleStream figures) {
+        double[] sorted = figures.sorted().toArray();
+        return sorted[sorted.length / 2];
     }
 }

@@ -9,4 +9,8 @@ record Scale(boolean isQuick) {
     static Scale of(String[] arguments) {
         return new Scale(Arrays.asList(arguments).contains("quick"));
     }
+
+    int pick(int quick, int full) {
+        return isQuick ? quick : full;
+    }
 }

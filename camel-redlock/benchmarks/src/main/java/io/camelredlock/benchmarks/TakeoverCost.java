@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What it costs to know of every grant that its node kept its memory and its clock: acquisitions under {@code takeover=guarded}
+ * The cost of checking a node's data and clock with every grant: acquisitions under {@code takeover=guarded}
  * beside those under {@code classic}, by turns on the same nodes; as pairs with their releases, which are the same in both, and
  * alone, for the CPU of the nodes. First on the loopback, then over links like those between data centers of one region.
  *
@@ -60,10 +60,8 @@ final class TakeoverCost {
     }
 
     private void compete(int callers, List<Contestant> contestants, String what) {
-        try (Race race = new Race(nodes, callers)) {
-            Runner.compete(race, contestants, quick ? 10 : 100, Duration.ofMillis(250))
-                    .forEach(runner -> report.add(runner.row(NODES, callers).with("what", what)));
-        }
+        Runner.compete(nodes, Runner.of(contestants, callers, Duration.ofMillis(250)), quick ? 10 : 100)
+                .forEach(row -> report.add(row.with("callers", callers).with("what", what)));
     }
 
     private static Engine engine(String addresses, Takeover takeover) {

@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * What client and nodes have done up to a moment; differences count.
+ * The counters of this JVM and of the nodes at one moment.
  *
  * @param nanos the moment
  * @param clientNanos CPU time of this JVM
@@ -28,10 +28,14 @@ record Usage(long nanos, long clientNanos, double nodeMicros, long commands, lon
                 .toList();
         return new Usage(
                 System.nanoTime(),
-                PROCESS.getProcessCpuTime(),
+                clientNanosNow(),
                 1e6 * (sum(figures, "used_cpu_user:") + sum(figures, "used_cpu_sys:")),
                 nodes.stream().mapToLong(Usage::scripts).sum(),
                 (long) sum(figures, "total_reads_processed:"));
+    }
+
+    static long clientNanosNow() {
+        return PROCESS.getProcessCpuTime();
     }
 
     private static long scripts(RedisNode node) {

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.benchmarks;
+
+import io.camelredlock.core.ElectionListener;
+import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Scanner;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The program behind a {@link ClientProcess}. It reads one order per line and replies with one line. Times are nanoseconds of the
+ * wall clock, which all processes share.
+ */
+final class ClientMain implements ElectionListener {
+
+    private static final Duration QUIET = Duration.ofMillis(10);
+
+    private final String kind;
+    private final BlockingQueue<Long> gains = new LinkedBlockingQueue<>();
+    private @Nullable LockClient client;
+    private Runnable giveUp = () -> {};
+
+    private ClientMain(String kind) {
+        this.kind = kind;
+    }
+
+    public static void main(String[] arguments) throws InterruptedException {
+        ClientMain main = new ClientMain(arguments[0]);
+        Scanner orders = new Scanner(System.in, StandardCharsets.UTF_8);
+        while (orders.hasNextLine()) {
+            Object reply = main.execute(orders.nextLine().split(" "));
+            Thread.sleep(QUIET.toMillis()); // the reply would take a core from the hand-over that is being measured
+            System.out.println(reply);
+        }
+        System.exit(0);
+    }
+
+    @Override
+    public void gained(LeaderElection election) {
+        gains.add(now());
+    }
+
+    /** Unless the order has a result of its own, returns the time at which it began. */
+    private Object execute(String[] order) throws InterruptedException {
+        long start = now();
+        switch (order[0]) {
+            case "connect" ->
+                client = connect(
+                        order[1],
+                        order.length > 2
+                                ? RedlockOptions.builder()
+                                        .extendPeriod(Duration.parse(order[2]))
+                                        .build()
+                                : RedlockOptions.defaults());
+            case "disconnect" -> client().close();
+            case "hold" -> hold(Integer.parseInt(order[1]));
+            case "unlock", "stop" -> giveUp.run();
+            case "start" -> {
+                return campaign(order[1]);
+            }
+            case "gained" -> {
+                return gains.take();
+            }
+            case "lock" -> {
+                giveUp = client().lock(kind);
+                return now();
+            }
+            case "race" -> {
+                return Race.run(client(), Integer.parseInt(order[1]), Duration.ofMillis(Long.parseLong(order[2])));
+            }
+            default -> throw new IllegalArgumentException("unknown order " + order[0]);
+        }
+        return start;
+    }
+
+    private LockClient connect(String addresses, RedlockOptions options) {
+        return switch (kind) {
+            case FanOut.NAME -> new FanOut(addresses);
+            case RedissonRedLocks.NAME -> new RedissonRedLocks(addresses);
+            default ->
+                new Engine(
+                        kind,
+                        JedisRedlock.connect(
+                                JedisOptions.builder().nodes(addresses).build(), options));
+        };
+    }
+
+    private void hold(int leases) throws InterruptedException {
+        for (int i = 0; i < leases; i++) {
+            client().hold(Callers.resource(client(), i));
+        }
+    }
+
+    private long campaign(String namespace) {
+        LeaderElection election = ((Engine) client()).redlock().election(namespace, this);
+        CompletableFuture<?> drained = CompletableFuture.completedFuture(namespace);
+        giveUp = () -> election.stop(drained);
+        long start = now();
+        election.start();
+        return start;
+    }
+
+    private LockClient client() {
+        return Objects.requireNonNull(client, "not connected");
+    }
+
+    private static long now() {
+        return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.benchmarks;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Scanner;
+
+/** A client in a process of its own. It takes the orders of {@link ClientMain}, and ends with its input. */
+final class ClientProcess implements AutoCloseable {
+
+    private static final Path NODE_FOLDER = Path.of("target", "node-redlock");
+
+    private final String name;
+    private final Process process;
+    private final PrintStream orders;
+    private final Scanner replies;
+
+    private ClientProcess(String name, String... command) throws IOException {
+        this.name = name;
+        this.process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        this.orders = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+        this.replies = new Scanner(process.getInputStream(), StandardCharsets.UTF_8);
+    }
+
+    /** Starts a JVM with default settings for the {@link LockClient} of this name. */
+    static ClientProcess jvm(String name) throws IOException {
+        return new ClientProcess(
+                name,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+                "-cp",
+                System.getProperty("java.class.path"),
+                ClientMain.class.getName(),
+                name);
+    }
+
+    /** Installs node-redlock with npm and starts it. Empty if Node.js or the packages are not available. */
+    static Optional<ClientProcess> nodeRedlock() throws InterruptedException {
+        try (InputStream source = ClientProcess.class.getResourceAsStream("node-redlock.mjs")) {
+            Path script = Files.createDirectories(NODE_FOLDER).resolve("client.mjs");
+            Files.copy(source, script, StandardCopyOption.REPLACE_EXISTING);
+            String install =
+                    "npm install --silent --ignore-scripts --no-audit --prefix . redlock@5.0.0-beta.2 ioredis@5.11.1";
+            Process npm = new ProcessBuilder(install.split(" "))
+                    .directory(NODE_FOLDER.toFile())
+                    .start();
+            if (npm.waitFor() != 0) {
+                throw new IOException("'" + install + "' failed");
+            }
+            return Optional.of(new ClientProcess("node-redlock", "node", script.toString()));
+        } catch (IOException unavailable) {
+            System.out.println("Skipping node-redlock: " + unavailable.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    ClientProcess connect(String addresses) {
+        ask("connect " + addresses);
+        return this;
+    }
+
+    Lap race(int callers, Duration length) {
+        send("race " + callers + " " + length.toMillis());
+        return Lap.parse(replies.nextLine());
+    }
+
+    /** Sends an order and returns the time in its reply. */
+    long ask(String order) {
+        send(order);
+        return awaitReply();
+    }
+
+    void send(String order) {
+        orders.println(order);
+    }
+
+    long awaitReply() {
+        return Long.parseLong(replies.nextLine());
+    }
+
+    Duration cpuTime() {
+        return process.info().totalCpuDuration().orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}
