@@ -74,13 +74,25 @@ class ForgottenScriptsIT {
     }
 
     @Test
-    void aGrantIsNotRepeatedBehindItsOwnRelease() {
+    void aReleaseThatRanAheadOfItsGrantIsRepeated() {
         RecordedBatch batch = new RecordedBatch(redis.address(), acquire("job", MINE), release("job", MINE));
         keepOnly(Verb.RELEASE);
 
         batch.run();
 
-        assertThat(batch.answers()).extracting(Answer::outcome).containsExactly(Outcome.FAILED, Outcome.LOST);
+        assertThat(batch.answers()).extracting(Answer::outcome).containsExactly(Outcome.GRANTED, Outcome.OK);
+        assertThat(redis.get("redlock:job")).isEmpty();
+    }
+
+    @Test
+    void aGrantIsNotRepeatedBehindItsOwnRelease() {
+        conversation.ask(acquire("job", MINE));
+        RecordedBatch batch = new RecordedBatch(redis.address(), acquire("job", MINE), release("job", MINE));
+        keepOnly(Verb.RELEASE);
+
+        batch.run();
+
+        assertThat(batch.answers()).extracting(Answer::outcome).containsExactly(Outcome.FAILED, Outcome.OK);
         assertThat(redis.get("redlock:job")).isEmpty();
     }
 
@@ -106,7 +118,7 @@ class ForgottenScriptsIT {
 
     private void keepOnly(Verb verb) {
         flush();
-        redis.command("SCRIPT", "LOAD", new String(Scripts.of(verb).text(), StandardCharsets.UTF_8));
+        redis.command("SCRIPT", "LOAD", new String(Scripts.shared(verb).text(), StandardCharsets.UTF_8));
     }
 
     private void flush() {

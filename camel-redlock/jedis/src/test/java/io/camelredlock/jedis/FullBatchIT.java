@@ -46,7 +46,7 @@ final class FullBatchIT {
     @Test
     void noCommandSeemsToRunBeforeItWasSent(RedisNodes nodes) {
         try (FaultProxy proxy = nodes.get(0).newProxy()) {
-            Command[] commands = IntStream.range(0, 60)
+            Command[] commands = IntStream.range(0, 250)
                     .mapToObj(i -> Conversation.acquire("job-" + i, Conversation.token(i)))
                     .toArray(Command[]::new);
             RecordedBatch batch = new RecordedBatch(proxy.address(), slowAtFirst(), commands);

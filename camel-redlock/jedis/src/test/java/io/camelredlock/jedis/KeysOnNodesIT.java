@@ -128,10 +128,10 @@ class KeysOnNodesIT {
         conversation.ask(command(Verb.ACQUIRE, List.of(namespace), List.of(MINE), List.of(0L)));
         conversation.ask(acquire("job", MINE));
 
-        long sevenDays = Duration.ofDays(7).toMillis();
+        long eightDays = Duration.ofDays(8).toMillis();
         assertThat(redis.pttl("redlock-leader:job")).isBetween(1L, TTL_MILLIS);
         assertThat(redis.pttl("{redlock-leader:job}:meta")).isEqualTo(-1);
-        assertThat(redis.pttl(META)).isBetween(sevenDays, sevenDays + TTL_MILLIS);
+        assertThat(redis.pttl(META)).isBetween(eightDays, eightDays + TTL_MILLIS);
         assertThat(redis.pttl(CONFIG)).isBetween(TTL_MILLIS, 3 * TTL_MILLIS);
     }
 

@@ -71,6 +71,7 @@ public final class NodeConnection extends Connection implements Sleeper {
     /** The next reply; an error reply is a value. */
     @Nullable
     public Object read() {
+        hasInput = false;
         try {
             Object reply = getUnflushedObject();
             isAnswered = true;

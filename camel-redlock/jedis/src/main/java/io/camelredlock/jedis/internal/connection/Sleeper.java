@@ -6,13 +6,18 @@ import java.util.concurrent.locks.LockSupport;
 /** How a thread sleeps when it has nothing to do. */
 public interface Sleeper {
 
-    /** Sleeps for so long at most. */
+    /** May return early. */
     void sleep(long nanos);
 
     /** Ends the present sleep, or the next one. From any thread. */
     void wake();
 
-    /** Just sleeps; for the thread that makes it. */
+    /** Called on the thread that has queued a call, at most once per sleep. */
+    default void callQueued() {
+        wake();
+    }
+
+    /** Parks the thread that calls this method. */
     static Sleeper plain() {
         Thread thread = Thread.currentThread();
         return new Sleeper() {

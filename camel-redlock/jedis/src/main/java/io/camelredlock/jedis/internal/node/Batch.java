@@ -4,7 +4,10 @@ package io.camelredlock.jedis.internal.node;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
+import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Outcome;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Token;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.ErrorReply.Concern;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
@@ -14,60 +17,69 @@ import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.script.ScriptReply;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Calls that go to a node together: all are written, then flushed once, then their replies are read in order. Each call is answered
- * as soon as its reply is there, or, if the reply shows the node's data, once the node has said behind them all what it is
- * (S-T2). Used once, by the node's thread.
+ * Calls that go to a node in one write. Acquisitions, extensions and releases share script calls. Used once, by one thread at a time.
+ *
+ * <p>An answer that carries evidence waits for the INFO that follows the scripts (S-T2). Only INFO shows that the node was a replica
+ * for a moment and got other data: the connection survives that, and neither ROLE nor CLIENT TRACKING reveals it.
  */
 public final class Batch {
 
-    /** An error reply and the command that met it. */
+    /** An error reply and the command that caused it. */
     record Refusal(Command command, ErrorReply error) {}
 
-    /** An answer that waits for what stands behind it. */
-    private record Shown(int index, Answer answer, ScriptReply reply, long receivedNanos) {}
-
-    private final List<Call> calls;
+    private final List<Entry> entries;
     private final ScriptCalls scripts;
     private final DataCheck data;
     private final Callbacks callbacks;
-    private final boolean[] isAnswered;
+    private final List<Entry> awaitingEvidence = new ArrayList<>();
+    private final Set<Resource> postponed = new HashSet<>();
+    private @Nullable Write written;
+    private boolean sharesCalls = true;
+    private boolean sendsHashes = true;
     private @Nullable Refusal trouble;
     private boolean hasGranted;
 
     /** The calls must have begun. */
     public Batch(List<Call> calls, ScriptCalls scripts, DataCheck data, Callbacks callbacks) {
-        this.calls = calls;
+        this.entries = new ArrayList<>(calls.size());
         this.scripts = scripts;
         this.data = data;
         this.callbacks = callbacks;
-        this.isAnswered = new boolean[calls.size()];
+        calls.forEach(call -> entries.add(new Entry(call)));
     }
 
+    /** Writes the calls and leaves the replies to {@link #run}. */
+    void start(NodeConnection connection) {
+        written = write(entries, connection);
+    }
+
+    /**
+     * Writes the calls unless {@link #start} did, and answers them all. That takes up to two more round trips: one if the node has
+     * forgotten a script, and one if a shared call failed. Executing a command of a shared call twice does no harm.
+     */
     public void run(NodeConnection connection) {
-        List<Integer> all = IntStream.range(0, calls.size()).boxed().toList();
-        List<Integer> unknown = exchange(all, scripts::byHash, connection);
-        if (!unknown.isEmpty()) {
-            runWhole(unknown, connection);
+        read(written == null ? write(entries, connection) : written, connection);
+        for (List<Entry> again = toRepeat(); !again.isEmpty(); again = toRepeat()) {
+            read(write(again, connection), connection);
         }
     }
 
-    /** What was written or at least begun, and has no answer. */
+    int size() {
+        return entries.size();
+    }
+
     List<Call> unanswered() {
-        List<Call> open = new ArrayList<>();
-        for (int i = 0; i < calls.size(); i++) {
-            if (!isAnswered[i]) {
-                open.add(calls.get(i));
-            }
-        }
-        return open;
+        return entries.stream()
+                .filter(entry -> !entry.isAnswered)
+                .map(entry -> entry.call)
+                .toList();
     }
 
     /** The error reply with the widest consequences, if there was one. */
@@ -76,112 +88,139 @@ public final class Batch {
         return trouble;
     }
 
-    /** Whether the node granted something. */
     boolean hasGranted() {
         return hasGranted;
     }
 
-    /** Sends these calls in this form and answers them; those whose script the node does not know are left over. */
-    private List<Integer> exchange(
-            List<Integer> indexes, Function<Command, CommandArguments> form, NodeConnection connection) {
-        long sentNanos = data.now(); // first: the buffer sends itself whenever it is full
-        boolean isShown = false;
-        for (int i : indexes) {
-            connection.sendCommand(form.apply(command(i)));
-            isShown |= scripts.isEvidence(command(i).verb());
+    private Write write(List<Entry> open, NodeConnection connection) {
+        List<List<Entry>> groups =
+                CallGroups.of(open, Entry::command, (one, other) -> sharesCalls && scripts.canShare(one, other));
+        long sentNanos = data.now(); // The clock is read first, because a full buffer flushes itself.
+        boolean needsInfo = false;
+        for (List<Entry> group : groups) {
+            Command first = group.get(0).command();
+            connection.sendCommand(
+                    sharesCalls && scripts.isShareable(first)
+                            ? scripts.shared(commands(group), sendsHashes)
+                            : scripts.single(first, sendsHashes));
+            needsInfo |= scripts.isEvidence(first.verb());
         }
-        if (isShown) {
+        if (needsInfo) {
             data.askBehind(connection);
         }
         connection.flush();
-        List<Integer> unknown = new ArrayList<>(0);
-        List<Shown> shown = read(indexes, connection, unknown);
-        if (isShown) {
-            settle(shown, sentNanos, data.readBehind(connection));
-        }
-        return unknown;
+        return new Write(groups, sentNanos, needsInfo, sharesCalls, sendsHashes);
     }
 
-    private List<Shown> read(List<Integer> indexes, NodeConnection connection, List<Integer> unknown) {
-        List<Shown> shown = new ArrayList<>();
-        for (int i : indexes) {
+    private void read(Write write, NodeConnection connection) {
+        postponed.clear();
+        for (List<Entry> group : write.groups()) {
             Object reply = connection.read();
-            if (isUnknownScript(reply)) {
-                unknown.add(i);
-            } else if (scripts.isEvidence(command(i).verb()) && !(reply instanceof JedisDataException)) {
-                ScriptReply said = ScriptReply.of(reply);
-                shown.add(new Shown(i, answer(i, reply, said), said, data.now()));
+            if (reply instanceof JedisDataException error) {
+                failed(group, error, write.byHash());
+            } else if (write.isShared() && scripts.isShareable(group.get(0).command())) {
+                replied(group, ScriptReply.of(reply).split(group.size()), true);
             } else {
-                settle(i, answer(i, reply, ScriptReply.of(reply)).withEvidence(data.mandateOnly()));
+                replied(group, List.of(ScriptReply.of(reply)), false);
             }
         }
-        return shown;
-    }
-
-    private void settle(List<Shown> shown, long sentNanos, NodeInfo behind) {
-        if (!behind.mayVote()) {
-            note(command(0), ErrorReply.ofRole(behind.refusal()));
-        }
-        for (Shown each : shown) {
-            settle(
-                    each.index(),
-                    each.answer().withEvidence(data.evidence(each.reply(), sentNanos, each.receivedNanos())));
+        if (write.hasInfo()) {
+            answerWithEvidence(data.readBehind(connection), write.sentNanos());
         }
     }
 
-    /** The node forgot scripts, so these were not executed. They are sent again, in their order, unless one has been overtaken. */
-    private void runWhole(List<Integer> unknown, NodeConnection connection) {
-        List<Integer> again = new ArrayList<>();
-        for (int i : unknown) {
-            if (isOvertaken(i)) {
-                settle(
-                        i,
-                        Answer.failed(
-                                "the node forgot the script, and has meanwhile executed a later command of this token"));
-            } else {
-                again.add(i);
-            }
-        }
-        exchange(again, scripts::whole, connection);
-    }
-
-    /** A grant after its own release would be a key that nobody removes. */
-    private boolean isOvertaken(int index) {
-        for (int later = index + 1; later < calls.size(); later++) {
-            if (isAnswered[later] && sharesToken(index, later)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean sharesToken(int one, int other) {
-        return !Collections.disjoint(command(one).tokens(), command(other).tokens());
-    }
-
-    private void settle(int index, Answer answer) {
-        isAnswered[index] = true;
-        callbacks.answer(calls.get(index), answer);
-    }
-
-    private Answer answer(int index, @Nullable Object reply, ScriptReply said) {
-        Command command = command(index);
-        if (reply instanceof JedisDataException error) {
+    private void failed(List<Entry> group, JedisDataException error, boolean byHash) {
+        if (byHash && String.valueOf(error.getMessage()).startsWith("NOSCRIPT")) {
+            sendsHashes = false;
+            group.forEach(this::postpone);
+        } else if (group.size() > 1) {
+            sharesCalls = false; // One key outside the user's ACL fails the whole call.
+            group.forEach(this::postpone);
+        } else {
+            Command command = group.get(0).command();
             ErrorReply met = ErrorReply.of(error).met(command.verb());
             ErrorReply named = met.concerns() == Concern.CALL ? met.among(scripts.keysOf(command)) : met;
             note(command, named);
-            return named.answer();
+            settle(group.get(0), named.answer());
         }
-        Answer answer = scripts.answer(command, said);
-        if (answer.outcome() == Outcome.INELIGIBLE) {
-            note(command, ErrorReply.ofScript(answer));
-        }
-        hasGranted |= answer.outcome() == Outcome.GRANTED;
-        return answer;
     }
 
-    private Command command(int index) {
-        return calls.get(index).command();
+    private void replied(List<Entry> group, List<ScriptReply> replies, boolean isShared) {
+        long receivedNanos = data.now();
+        for (int i = 0; i < group.size(); i++) {
+            Entry entry = group.get(i);
+            entry.reply = replies.get(i);
+            entry.receivedNanos = receivedNanos;
+            if (isShared && entry.reply.needsOwnCall()) {
+                sharesCalls = false;
+                postpone(entry);
+            } else if (entry.reply.isRefusal()
+                    && !Collections.disjoint(postponed, entry.command().resources())) {
+                postpone(entry); // It ran ahead of an earlier command for its lock, which may be why it was refused.
+            } else if (scripts.isEvidence(entry.command().verb())) {
+                awaitingEvidence.add(entry);
+            } else {
+                answer(entry, data.mandateOnly());
+            }
+        }
+    }
+
+    private void answerWithEvidence(NodeInfo info, long sentNanos) {
+        if (!info.mayVote()) {
+            note(entries.get(0).command(), ErrorReply.ofRole(info.refusal()));
+        }
+        ScriptReply previous = null;
+        Evidence evidence = Evidence.NONE;
+        for (Entry entry : awaitingEvidence) {
+            if (entry.reply != previous) { // Most commands of a shared call have the very same reply.
+                previous = entry.reply;
+                evidence = data.evidence(entry.reply, sentNanos, entry.receivedNanos);
+            }
+            answer(entry, evidence);
+        }
+        awaitingEvidence.clear();
+    }
+
+    private void answer(Entry entry, Evidence evidence) {
+        Answer answer = scripts.answer(entry.command(), entry.reply);
+        if (answer.outcome() == Outcome.INELIGIBLE) {
+            note(entry.command(), ErrorReply.ofScript(answer));
+        }
+        hasGranted |= answer.outcome() == Outcome.GRANTED;
+        settle(entry, answer.withEvidence(evidence));
+    }
+
+    private void postpone(Entry entry) {
+        postponed.addAll(entry.command().resources());
+    }
+
+    /** Returns the postponed calls in their order, and fails those that must not be repeated. */
+    private List<Entry> toRepeat() {
+        List<Entry> again = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i++) {
+            Entry entry = entries.get(i);
+            if (!entry.isAnswered && isOvertaken(i)) {
+                settle(
+                        entry,
+                        Answer.failed("not repeated, because the node has executed a later command of this token"));
+            } else if (!entry.isAnswered) {
+                again.add(entry);
+            }
+        }
+        return again;
+    }
+
+    /** A grant after its own release would leave a key that nobody removes. */
+    private boolean isOvertaken(int index) {
+        List<Token> tokens = entries.get(index).command().tokens();
+        return entries.subList(index + 1, entries.size()).stream()
+                .anyMatch(later -> later.isAnswered
+                        && !Collections.disjoint(tokens, later.command().tokens()));
+    }
+
+    private void settle(Entry entry, Answer answer) {
+        entry.isAnswered = true;
+        callbacks.answer(entry.call, answer);
     }
 
     private void note(Command command, ErrorReply error) {
@@ -190,8 +229,29 @@ public final class Batch {
         }
     }
 
-    private static boolean isUnknownScript(@Nullable Object reply) {
-        return reply instanceof JedisDataException error
-                && String.valueOf(error.getMessage()).startsWith("NOSCRIPT");
+    private static List<Command> commands(List<Entry> group) {
+        List<Command> commands = new ArrayList<>(group.size());
+        group.forEach(entry -> commands.add(entry.command()));
+        return commands;
+    }
+
+    /** What one write sent: a script call for each group. */
+    private record Write(List<List<Entry>> groups, long sentNanos, boolean hasInfo, boolean isShared, boolean byHash) {}
+
+    /** A call and its progress. */
+    private static final class Entry {
+
+        private final Call call;
+        private ScriptReply reply = ScriptReply.NONE;
+        private long receivedNanos;
+        private boolean isAnswered;
+
+        Entry(Call call) {
+            this.call = call;
+        }
+
+        Command command() {
+            return call.command();
+        }
     }
 }

@@ -2,10 +2,9 @@
 package io.camelredlock.jedis.internal.node;
 
 /**
- * How many commands go to one node together. All of them are sent at one time and answered as a whole, so the last one waits for the
- * others, and the longer it waits, the less its answer says about the node's clock. A batch grows while the node works it off in a
- * small part of the time in which a clock can be judged; the way there and back is left out, as smaller batches do not shorten it.
- * For the thread of the node.
+ * Limits the number of commands in one write. The last command of a batch waits for the others, and the longer it waits, the less its
+ * answer reveals about the node's clock. The limit grows while the node executes a batch in a small part of the allowed time. The
+ * round trip does not count, because smaller batches do not shorten it. Confined to the node's thread.
  */
 public final class BatchSize {
 
@@ -16,6 +15,7 @@ public final class BatchSize {
     private final long longestNanos;
     private long quickestNanos = Long.MAX_VALUE;
     private int size = SMALLEST;
+    private double averageCommands;
 
     /** An answer that takes longer than {@code longestNanos} is of no use. */
     public BatchSize(long longestNanos) {
@@ -26,8 +26,14 @@ public final class BatchSize {
         return size;
     }
 
-    /** The node answered so many commands after this time. */
+    /** Under heavy traffic, a command that waits for the node's thread soon has company in its batch. */
+    boolean isTrafficLight() {
+        return averageCommands < 2;
+    }
+
+    /** Records a finished batch. */
     public void answered(int commands, long tookNanos) {
+        averageCommands += (commands - averageCommands) / 8;
         quickestNanos = Math.min(quickestNanos, tookNanos);
         long work = tookNanos - quickestNanos;
         long allowed = Math.max(longestNanos / 4 - quickestNanos, longestNanos / 8);

@@ -7,16 +7,16 @@ import io.camelredlock.core.Ticker;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.ServerIdentities;
 import io.camelredlock.jedis.internal.connection.Sleeper;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where calls wait for the thread of their node, and where they are turned away. Any number of threads offer, one takes; nobody
- * blocks but that one, when there is nothing to do.
- */
+/** Queues calls for the thread of their node, or refuses them. Any thread may offer a call, and none blocks in doing so. */
 public final class CallQueue {
 
     private static final Optional<Answer> CLOSED = Optional.of(Answer.failed("closed"));
@@ -31,7 +31,7 @@ public final class CallQueue {
     private volatile boolean isClosed;
     private volatile boolean isPoked;
 
-    /** For the node with that index in the list. */
+    /** {@code index} is the position of the node in the list. */
     public CallQueue(Ticker ticker, ServerIdentities identities, int index) {
         this.ticker = ticker;
         this.identities = identities;
@@ -44,10 +44,10 @@ public final class CallQueue {
         Optional<Answer> refusal = isClosed ? CLOSED : refusal(verb);
         if (refusal.isEmpty()) {
             calls.add(call);
-            // If the node stopped taking calls in between, nobody may come for this one: who gets it out answers it.
+            // The node may have stopped taking calls meanwhile. The thread that removes the call then answers it.
             refusal = isClosed ? CLOSED : standing.refusal(verb);
             if (refusal.isEmpty() || !calls.remove(call)) {
-                wake();
+                notifySleeper(Sleeper::callQueued);
                 return Optional.empty();
             }
         }
@@ -57,7 +57,7 @@ public final class CallQueue {
         return refusal;
     }
 
-    /** Why the node does not do such a command now. */
+    /** The answer, if the node refuses this verb at present. */
     Optional<Answer> refusal(Verb verb) {
         Optional<Answer> refusal = standing.refusal(verb);
         return refusal.isPresent() || verb.isRelease() ? refusal : identities.refused(index);
@@ -76,17 +76,17 @@ public final class CallQueue {
         return standing;
     }
 
-    /** From now on; what waits already is the taker's to answer. */
+    /** Applies to new calls; the node's thread answers those in the queue. */
     public void become(NodeState next) {
         standing = next;
     }
 
-    /** The node turned out to be that server; an empty id if it is not connected or does not tell. */
+    /** Records the server's id, which is empty if unknown. */
     public void identify(String runId) {
         identities.claim(index, runId);
     }
 
-    /** Takes nothing any more; what waits already is the taker's to deliver. */
+    /** Refuses new calls; the node's thread delivers those in the queue. */
     public void close() {
         isClosed = true;
         poke();
@@ -100,19 +100,49 @@ public final class CallQueue {
         return calls.isEmpty();
     }
 
-    /** The next call; for the taker. */
+    /** For the node's thread. */
     @Nullable
     public Call poll() {
         return calls.poll();
     }
 
-    /** Makes the taker look around, although there may be no call. */
-    public void poke() {
-        isPoked = true;
-        wake();
+    /** Takes and begins the calls of one batch, and answers those that the node refuses by now. */
+    List<Call> begin(int most, Callbacks callbacks) {
+        List<Call> begun = new ArrayList<>();
+        while (begun.size() < most) {
+            Call call = calls.poll();
+            if (call == null) {
+                break;
+            }
+            Optional<Answer> refusal = refusal(call.command().verb());
+            if (refusal.isPresent()) {
+                callbacks.answer(call, refusal.get());
+            } else if (call.begin()) {
+                begun.add(call);
+            }
+        }
+        return begun;
     }
 
-    /** Sleeps until a call or a poke comes, at most so long, and not at all if there is a call; for the taker. */
+    /** Takes and begins the next call if it is small and the node accepts it. Otherwise the node's thread has to deal with it. */
+    @Nullable
+    Call beginSmall() {
+        Call call = calls.peek();
+        boolean isSmall = call != null
+                && call.command().resources().size() == 1
+                && call.command().tokens().size() == 1;
+        return call != null && isSmall && refusal(call.command().verb()).isEmpty() && calls.remove(call) && call.begin()
+                ? call
+                : null;
+    }
+
+    /** Wakes the node's thread although there may be no call. */
+    public void poke() {
+        isPoked = true;
+        notifySleeper(Sleeper::wake);
+    }
+
+    /** Sleeps until a call or a poke arrives or the time is over. Returns at once if the queue holds a call. */
     public void await(long nanos, Sleeper taker) {
         sleeper.set(taker);
         if (calls.isEmpty() && !isPoked) {
@@ -121,7 +151,7 @@ public final class CallQueue {
         wakeUp();
     }
 
-    /** The same, but sleeps although there are calls, when they cannot be done. */
+    /** Like {@link #await}, but ignores the calls that are already queued. */
     public void rest(long nanos, Sleeper taker) {
         sleeper.set(taker);
         if (!isPoked) {
@@ -136,10 +166,10 @@ public final class CallQueue {
         Thread.interrupted(); // an interrupt would turn every later sleep into a spin; only close() ends a node
     }
 
-    private void wake() {
+    private void notifySleeper(Consumer<Sleeper> signal) {
         Sleeper asleep = sleeper.get();
         if (asleep != null && sleeper.compareAndSet(asleep, null)) {
-            asleep.wake();
+            signal.accept(asleep);
         }
     }
 }

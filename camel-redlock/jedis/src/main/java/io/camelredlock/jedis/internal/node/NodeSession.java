@@ -9,8 +9,6 @@ import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.node.Batch.Refusal;
-import io.camelredlock.jedis.internal.node.PendingReleases.Owed;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +30,7 @@ public final class NodeSession {
     private final NodeConnection connection;
     private final DataCheck data;
     private final BatchSize batchSize;
+    private final IdleWriter idle;
     private final boolean wantsEvidence;
     private final long checkPeriodNanos;
     private final long begunNanos;
@@ -50,6 +49,7 @@ public final class NodeSession {
         this.connection = parts.handshake().newConnection();
         this.data = new DataCheck(parts.settings());
         this.batchSize = new BatchSize(parts.settings().slowestBatchNanos());
+        this.idle = new IdleWriter(connection, parts.settings().ticker(), this::startBatch);
         this.wantsEvidence = parts.settings().wantsEvidence();
         this.checkPeriodNanos = parts.settings().checkPeriodNanos();
         this.begunNanos = parts.now();
@@ -70,7 +70,7 @@ public final class NodeSession {
         while (!(intake.isClosed() && intake.isEmpty()) && !connection.isHungUp() && !isOver) {
             parts.subscriptions().tend(heardNanos);
             connection.setSoTimeout(parts.patience().readTimeoutMillis());
-            List<Call> calls = take();
+            List<Call> calls = intake.begin(batchSize.get(), parts.callbacks());
             if (!calls.isEmpty()) {
                 exchange(calls);
             }
@@ -82,8 +82,7 @@ public final class NodeSession {
             } else if (calls.isEmpty() && isVoting && parts.notes().isDue(heardNanos)) {
                 isOver |= !note();
             } else if (calls.isEmpty()) {
-                intake.await(untilCheckNanos(), connection);
-                isSuspect |= connection.hasInput();
+                sleep();
             }
         }
     }
@@ -110,31 +109,42 @@ public final class NodeSession {
         waitingSinceNanos = NOTHING;
     }
 
-    private List<Call> take() {
-        List<Call> calls = new ArrayList<>();
-        while (calls.size() < batchSize.get()) {
-            Call call = intake.poll();
-            if (call == null) {
-                break;
-            }
-            Optional<Answer> refusal = intake.refusal(call.command().verb());
-            if (refusal.isPresent()) {
-                parts.callbacks().answer(call, refusal.get());
-            } else if (call.begin()) {
-                calls.add(call);
-            }
+    private void sleep() {
+        intake.await(untilCheckNanos(), batchSize.isTrafficLight() ? idle : connection);
+        if (batch == null) {
+            isSuspect |= connection.hasInput();
+        } else {
+            int timeout = parts.patience().readTimeoutMillis();
+            connection.setSoTimeout(timeout - (int) (Math.min(waitingNanos(), checkPeriodNanos) / 1_000_000));
+            finish(batch);
+            connection.setSoTimeout(timeout);
         }
-        return calls;
+    }
+
+    /** Runs on a caller's thread while the node's thread sleeps. */
+    private boolean startBatch() {
+        Call call = intake.beginSmall();
+        if (call != null) {
+            begin(List.of(call)).start(connection);
+        }
+        return call != null;
     }
 
     private void exchange(List<Call> calls) {
-        Batch present = newBatch(calls);
-        batch = present;
+        finish(begin(calls));
+    }
+
+    private Batch begin(List<Call> calls) {
+        batch = newBatch(calls);
         ask();
+        return batch;
+    }
+
+    private void finish(Batch present) {
         present.run(connection);
         long tookNanos = heard();
         batch = null;
-        batchSize.answered(calls.size(), tookNanos);
+        batchSize.answered(present.size(), tookNanos);
         tellIfSlow(tookNanos);
         judge(present);
     }
@@ -257,7 +267,7 @@ public final class NodeSession {
         }
         if (intake.standing() != NodeState.VOTING) {
             parts.handshake().leaveScripts(connection);
-            deliverOwed();
+            intake.owed().deliver(heardNanos, calls -> newBatch(calls).run(connection));
             if (wantsEvidence) {
                 isSuspect = !look().mayVote();
                 heard();
@@ -276,24 +286,6 @@ public final class NodeSession {
         if (isVoting && !wasVoting) {
             parts.grants().connected();
             parts.callbacks().available();
-        }
-    }
-
-    /** S-C3: before anything else. Their callers have been answered long ago. */
-    private void deliverOwed() {
-        PendingReleases owed = intake.owed();
-        List<Owed> next = owed.take(BatchSize.LARGEST, heardNanos);
-        while (!next.isEmpty()) {
-            List<Call> calls = next.stream()
-                    .map(each -> new Call(each.release(), answer -> {}))
-                    .toList();
-            try {
-                newBatch(calls).run(connection);
-            } catch (RuntimeException undelivered) {
-                owed.giveBack(next);
-                throw undelivered;
-            }
-            next = owed.take(BatchSize.LARGEST, heardNanos);
         }
     }
 }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
+import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Releases that a node may not have received (S-C3). Each is owed as long as what it removes can live there. Safe for use by
@@ -27,6 +29,22 @@ public final class PendingReleases {
             owed.removeFirst();
         }
         owed.addLast(new Owed(release, nowNanos + release.ttlMillis() * 1_000_000));
+    }
+
+    /** Sends all releases, in batches. Their callers already have their answers. */
+    void deliver(long nowNanos, Consumer<List<Call>> send) {
+        List<Owed> next = take(BatchSize.LARGEST, nowNanos);
+        while (!next.isEmpty()) {
+            try {
+                send.accept(next.stream()
+                        .map(each -> new Call(each.release(), answer -> {}))
+                        .toList());
+            } catch (RuntimeException undelivered) {
+                giveBack(next);
+                throw undelivered;
+            }
+            next = take(BatchSize.LARGEST, nowNanos);
+        }
     }
 
     /** Hands out up to so many that still make sense, oldest first. */

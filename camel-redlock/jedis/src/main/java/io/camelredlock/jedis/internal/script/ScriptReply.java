@@ -1,38 +1,74 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a script replied. All replies begin alike; {@code common.lua} says how.
+ * The reply of a script, in the format that {@code common.lua} describes.
  *
  * @param word the verdict
- * @param nodeMillis the node's time; 0 if it does not tell
- * @param marker the marker of the node's memory, one character for each byte; empty if there is none
+ * @param nodeMillis the node's time; 0 if the script does not read it
+ * @param marker the marker of the node's data, one character for each byte; empty if there is none
  * @param vanished whether a grant was gone before its time
- * @param rest what is left
+ * @param rest the details of the verdict
  */
 public record ScriptReply(String word, long nodeMillis, String marker, boolean vanished, String rest) {
 
-    /** No reply of a script. */
-    static final ScriptReply NONE = new ScriptReply("", 0, "", false, "");
+    /** Stands for anything that is not the reply of a script. */
+    public static final ScriptReply NONE = new ScriptReply("", 0, "", false, "");
 
-    private static final int PARTS = 5;
+    /** The verdict for a command of a shared call that succeeded with the fencing number it carried. */
+    static final String AS_ASKED = "AS-ASKED";
 
-    /** From a reply; {@link #NONE} if it is none of a script. */
+    /** Parses what the connection has read. */
     public static ScriptReply of(@Nullable Object reply) {
-        if (!(reply instanceof byte[] words)) {
+        if (!(reply instanceof byte[] bytes)) {
             return NONE;
         }
-        String[] parts = new String(words, ISO_8859_1).split(" ", PARTS);
-        if (parts.length < PARTS - 1) {
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        int time = text.indexOf(' ') + 1;
+        int marker = text.indexOf(' ', time) + 1;
+        int vanished = text.indexOf(' ', marker) + 1;
+        if (marker == 0 || vanished == 0) {
             return NONE;
         }
-        String rest = parts.length < PARTS ? "" : new String(parts[PARTS - 1].getBytes(ISO_8859_1), UTF_8);
-        String marker = parts[2].equals("-") ? "" : parts[2];
-        return new ScriptReply(parts[0], Long.parseLong(parts[1]), marker, parts[3].equals("1"), rest);
+        int rest = Math.min(vanished + 2, bytes.length);
+        return new ScriptReply(
+                text.substring(0, time - 1),
+                Long.parseLong(text, time, marker - 1, 10),
+                text.startsWith("- ", marker) ? "" : text.substring(marker, vanished - 1),
+                text.startsWith("1", vanished),
+                new String(bytes, rest, bytes.length - rest, StandardCharsets.UTF_8));
+    }
+
+    /** Splits the reply of a shared call into one reply per command; {@code shared.lua} describes the lines. */
+    public List<ScriptReply> split(int commands) {
+        if (!word.equals("OK")) {
+            return Collections.nCopies(commands, this);
+        }
+        ScriptReply[] replies = new ScriptReply[commands];
+        Arrays.fill(replies, new ScriptReply(AS_ASKED, nodeMillis, marker, false, ""));
+        if (!rest.isEmpty()) {
+            for (String line : rest.split("\n")) {
+                String[] parts = line.split(" ", 4);
+                replies[Integer.parseInt(parts[0]) - 1] =
+                        new ScriptReply(parts[1], nodeMillis, marker, parts[2].equals("1"), parts[3]);
+            }
+        }
+        return Arrays.asList(replies);
+    }
+
+    /** Whether a shared call left this command to the general script. */
+    public boolean needsOwnCall() {
+        return word.equals("ALONE");
+    }
+
+    /** Whether the state of the lock kept the script from executing the command. */
+    public boolean isRefusal() {
+        return word.equals("HELD") || word.equals("LOST");
     }
 }

@@ -71,7 +71,7 @@ local function grant(word, renewed)
       end
     end
   end
-  serve()
+  serve(config, theirs, longest)
   return head(word) .. texts
 end
 

@@ -1,0 +1,53 @@
+-- Does what extend.lua does, for many leases.
+--
+-- KEYS, ARGV  see shared.lua; the number is the floor of the counter
+-- Lines       OK counter | LOST absent-other-or-forced | ALONE
+
+local hasGreaterThan = redis.REDIS_VERSION_NUM -- both came with Redis 7
+local hourOfEnds = now + ttl - (now + ttl) % HOUR
+local hasExtended = false
+
+-- Never shortens the grant, because this command may be late. Returns its end.
+local function prolong(own)
+  if hasGreaterThan and call('PEXPIRE', own, ttl, 'GT') == 1 then
+    return ends
+  end
+  local left = call('PTTL', own)
+  local isLonger = left > ttl + 0
+  call('PEXPIRE', own, isLonger and left or ttl)
+  return isLonger and string.format('%.0f', now + left) or ends
+end
+
+for i = 1, count do
+  local own, meta, token, floor = KEYS[2 * i - 1], KEYS[2 * i], ARGV[4 + 2 * i], ARGV[5 + 2 * i]
+  local value, old = try('GET', own), try('HMGET', meta, 'c', 'x', 'v')
+  local counter, vanishedEnd = old[1] or '0', old[3] and tonumber(old[3]) or 0
+  if counter ~= floor then -- S-F5
+    counter = string.find(counter, '^%d+$') and (counter + 0 > floor + 0 and counter or floor)
+  end
+  local isForeign = old.err or type(value) == 'table' or not counter or counter + 0 > highestCounter
+
+  if isForeign or vanishedEnd > now + longest then
+    report(i, 'ALONE', false, '')
+  elseif value ~= token then
+    report(i, 'LOST', vanishedEnd > now + 2, call('HMGET', meta, 'f')[1] == token and 'forced' or value and 'other' or 'absent')
+  else
+    -- PEXPIRE runs first: it needs no memory, and Redis lets a script that has begun to write continue when its memory is full.
+    call('HSET', meta, 'x', prolong(own), 'm', member)
+    hasExtended = true
+    if counter ~= old[1] then
+      call('HSET', meta, 'c', counter)
+    end
+    if (tonumber(old[2]) or 0) < hourOfEnds then
+      renew(meta)
+    end
+    if counter ~= floor or vanishedEnd > now + 2 then
+      report(i, 'OK', vanishedEnd > now + 2, counter)
+    end
+  end
+end
+
+if hasExtended then
+  serve(config, theirs, longest)
+end
+return string.format('OK %.0f %s 0 ', now, found) .. lines
