@@ -5,14 +5,15 @@ import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.testkit.internal.contract.Fixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * One member's part in an election, and what it was told: {@code gained}, {@code lost REASON}, {@code leader ID} or
- * {@code leader nobody}. Its methods wait as long as a busy machine may need. Safe for use by several threads.
+ * A member of an election that records its events: {@code gained}, {@code lost REASON}, {@code leader ID} or {@code
+ * leader nobody}. Methods that wait allow for a busy machine. Thread-safe.
  */
 public final class Candidate implements ElectionListener {
 
@@ -20,7 +21,7 @@ public final class Candidate implements ElectionListener {
     private final List<String> told = new CopyOnWriteArrayList<>();
     private final List<Long> fencingTokens = new CopyOnWriteArrayList<>();
 
-    /** Not started yet. */
+    /** Creates a candidate that has not joined the election yet. */
     public Candidate(Redlock redlock, String namespace) {
         election = redlock.election(namespace, this);
     }
@@ -35,45 +36,45 @@ public final class Candidate implements ElectionListener {
         return election.isLeader();
     }
 
-    /** What it was told so far, in order. */
+    /** Returns the events so far, in order. */
     public List<String> told() {
         return told;
     }
 
-    /** How often it was told so. */
+    /** Returns how many events start with this text. */
     public long timesTold(String event) {
         return told.stream().filter(each -> each.startsWith(event)).count();
     }
 
-    /** The fencing tokens of its terms, in order, those left out that were over before it could ask. */
+    /** Returns the fencing tokens of its terms in order, except for terms that ended before the listener ran. */
     public List<Long> fencingTokens() {
         return fencingTokens;
     }
 
-    /** Takes part. */
+    /** Joins the election. */
     public Candidate started() {
         election.start();
         return this;
     }
 
-    /** Takes part, and leads. */
+    /** Joins the election and waits until it leads. */
     public Candidate leading() {
         started();
-        Setting.await().until(() -> isLeader() && told.contains("gained"));
+        Fixture.await().until(() -> isLeader() && told.contains("gained"));
         return this;
     }
 
-    /** Takes part, and knows that this one leads. */
+    /** Joins the election and waits until it sees this leader. */
     public Candidate following(Candidate leader) {
         String id = leader.election.memberId();
         started();
-        Setting.await().until(() -> election.leader().equals(Optional.of(id)) && told.contains("leader " + id));
+        Fixture.await().until(() -> election.leader().equals(Optional.of(id)) && told.contains("leader " + id));
         return this;
     }
 
-    /** Takes part no more and holds nothing. */
+    /** Leaves the election and waits until its lease is released. */
     public void stopped() {
-        Setting.outcome(
+        Fixture.outcome(
                 election.stop(CompletableFuture.completedFuture("drained")).toCompletableFuture());
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
-/** One of the two ways through a {@link FaultProxy}. */
+/** A direction of the traffic through a {@link FaultProxy}. */
 public enum Direction {
     /** From the client to the node. */
     REQUESTS,

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
+import io.camelredlock.testkit.internal.proxy.ProxyFaults;
+import io.camelredlock.testkit.internal.proxy.ProxyLoop;
+import io.camelredlock.testkit.internal.proxy.ProxyTraffic;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /**
- * A TCP proxy in front of a node that makes the network between them bad: slow, cut, broken. Each proxy has one daemon thread and
- * listens on a port of its own on the loopback address; give every client its own proxy to cut off one of them
- * ({@link RedisNodes#links}).
+ * A TCP proxy that delays, cuts or breaks the connections to a node. Each proxy has one daemon thread and its own
+ * loopback port. To cut off a single client, give each client its own proxies ({@link RedisNodes#links}).
  *
- * <p>A fault holds when the method returns. Safe for use by several threads.
+ * <p>A fault is in effect when the method returns. Thread-safe.
  */
 public final class FaultProxy implements AutoCloseable {
 
@@ -48,7 +50,7 @@ public final class FaultProxy implements AutoCloseable {
         return host() + ":" + port();
     }
 
-    /** Delays each way, so that a round trip takes twice as long. Latency only: what is sent together arrives together. */
+    /** Adds this latency to each direction, so twice to a round trip. Bandwidth is not limited. */
     public void delay(Duration eachWay) {
         loop.execute(() -> {
             faults.delay(Direction.REQUESTS, eachWay);
@@ -56,14 +58,14 @@ public final class FaultProxy implements AutoCloseable {
         });
     }
 
-    /** Delays one way. Bytes on their way keep their time and their order. */
+    /** Adds latency to one direction. Bytes in flight keep their arrival time and their order. */
     public void delay(Direction direction, Duration delay) {
         loop.execute(() -> faults.delay(direction, delay));
     }
 
     /**
-     * A broken cable: nothing passes any more, nothing is closed, new connections succeed and stay silent. What is sent meanwhile
-     * arrives after {@link #heal}, as TCP would have it.
+     * Holds back all traffic without closing anything. New connections succeed and stay silent. The bytes arrive after
+     * {@link #heal}, as they would with TCP retransmission.
      */
     public void cut() {
         loop.execute(() -> {
@@ -72,12 +74,12 @@ public final class FaultProxy implements AutoCloseable {
         });
     }
 
-    /** A half-open link: one way is cut, the other works. */
+    /** Cuts one direction only. */
     public void cut(Direction direction) {
         loop.execute(() -> faults.cut(direction));
     }
 
-    /** Ends all faults but the delays; what was held up goes on. */
+    /** Ends all faults except delays and delivers the bytes that were held back. */
     public void heal() {
         loop.execute(() -> {
             faults.heal();
@@ -85,27 +87,27 @@ public final class FaultProxy implements AutoCloseable {
         });
     }
 
-    /** Breaks all connections with a reset; new ones are welcome. */
+    /** Resets all open connections. The proxy still accepts new ones. */
     public void reset() {
         loop.execute(loop::reset);
     }
 
-    /** Refuses new connections, as a host without the service does; those that are open go on. */
+    /** Refuses new connections. Open connections continue. */
     public void refuse() {
         loop.execute(loop::refuse);
     }
 
-    /** Closes one way of all connections behind what is on its way; the receiver sees the end, the sender notices nothing. */
+    /** Closes one direction of all connections after the bytes in flight. Only the receiver notices. */
     public void halfClose(Direction direction) {
         loop.execute(() -> loop.halfClose(direction));
     }
 
-    /** Swallows what the node sends the next so many times. With one command at a time, these are replies. */
+    /** Drops the next {@code count} reads from the node. Without pipelining, each read is one reply. */
     public void dropReplies(int count) {
         loop.execute(() -> faults.dropReplies(count));
     }
 
-    /** Breaks the connection in place of a reply, the next so many times: the node did what was asked, the client cannot know. */
+    /** Replaces the next {@code count} replies by a reset. The client cannot know that the node executed its command. */
     public void resetBeforeReply(int count) {
         loop.execute(() -> faults.resetBeforeReply(count));
     }
@@ -120,12 +122,12 @@ public final class FaultProxy implements AutoCloseable {
         return traffic.open().intValue();
     }
 
-    /** How many bytes clients have sent so far, those that wait not counted while requests are cut. */
+    /** Returns the number of bytes read from clients. The proxy reads none while requests are cut. */
     public long requestBytes() {
         return traffic.requestBytes().get();
     }
 
-    /** How many bytes the node has sent so far, those that wait not counted while replies are cut. */
+    /** Returns the number of bytes read from the node. The proxy reads none while replies are cut. */
     public long replyBytes() {
         return traffic.replyBytes().get();
     }
@@ -136,7 +138,7 @@ public final class FaultProxy implements AutoCloseable {
         loop.close();
     }
 
-    /** Where from and where to. */
+    /** Returns the proxy's port and its target. */
     @Override
     public String toString() {
         return loop.toString();

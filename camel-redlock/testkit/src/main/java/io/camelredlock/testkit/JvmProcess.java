@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
+import io.camelredlock.testkit.internal.server.ProcessGuard;
+import io.camelredlock.testkit.internal.server.Signals;
+import io.camelredlock.testkit.internal.server.TempFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,10 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A main class in a JVM of its own, with the class path of this one: a member that can be frozen and killed while others go on. It
- * talks with its parent by lines, on standard output and standard input, and ends with its parent at the latest.
+ * Runs a main class in a child JVM that a test can freeze and kill. The child inherits the class path, exchanges lines
+ * with its parent on standard input and output, and exits with its parent at the latest.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 public final class JvmProcess implements AutoCloseable {
 
@@ -64,41 +67,41 @@ public final class JvmProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Writes a line to the JVM's standard input. A frozen JVM finds it when it goes on. */
+    /** Writes a line to the JVM's standard input. A frozen JVM reads it after the thaw. */
     public void send(String line) {
         synchronized (input) {
             try {
                 input.write(line + "\n");
                 input.flush();
             } catch (IOException e) {
-                throw new UncheckedIOException(this + " does not listen", e);
+                throw new UncheckedIOException(this + " has closed its standard input", e);
             }
         }
     }
 
-    /** Stops all its threads (SIGSTOP); none does anything more when this returns. */
+    /** Stops the JVM (SIGSTOP) and waits until it has stopped. */
     public void freeze() {
         Signals.stop(pid());
     }
 
-    /** Lets it go on (SIGCONT), unaware of the time that passed. */
+    /** Resumes the JVM (SIGCONT). */
     public void thaw() {
         Signals.resume(pid());
     }
 
-    /** Ends it at once (SIGKILL), also if frozen; returns when it is gone and all its lines have been listened to. */
+    /** Kills the JVM (SIGKILL), frozen or not, and waits until the listeners have received all its output. */
     public void kill() {
         process.toHandle()
                 .destroyForcibly(); // Process.destroy would close the streams before they are read to their end
         awaitExit(READERS_END);
     }
 
-    /** Asks it to end (SIGTERM): its shutdown hooks run. Does not wait. */
+    /** Sends SIGTERM, so that the shutdown hooks run. Does not wait. */
     public void terminate() {
         process.toHandle().destroy();
     }
 
-    /** Waits for its end; empty if that did not come in time. All its lines have been listened to when there is an exit status. */
+    /** Waits for the exit and the remaining output. Returns the exit status, or nothing after the timeout. */
     public OptionalInt awaitExit(Duration atMost) {
         try {
             if (!process.waitFor(atMost.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -118,7 +121,7 @@ public final class JvmProcess implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        Workplace.delete(folder);
+        TempFolder.delete(folder);
     }
 
     /** The main class and the process id. */
@@ -142,7 +145,7 @@ public final class JvmProcess implements AutoCloseable {
         }
     }
 
-    /** Settings of a JVM to be started. Not safe for use by several threads. */
+    /** Settings of a JVM to be started. Not thread-safe. */
     public static final class Builder {
 
         private final String mainClass;
@@ -174,13 +177,13 @@ public final class JvmProcess implements AutoCloseable {
             return this;
         }
 
-        /** Who listens to the lines of standard output, on a thread of its own; by default nobody. */
+        /** Sets the listener for standard output, which runs on its own thread. By default the lines are dropped. */
         public Builder onLine(Consumer<String> listener) {
             onLine = listener;
             return this;
         }
 
-        /** Who listens to the lines of standard error, on a thread of its own; by default they go to this JVM's. */
+        /** Sets the listener for standard error, which runs on its own thread. By default this JVM prints the lines. */
         public Builder onErrorLine(Consumer<String> listener) {
             onErrorLine = listener;
             return this;

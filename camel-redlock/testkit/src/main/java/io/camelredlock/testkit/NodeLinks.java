@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One client's own ways to all nodes: a proxy per node. A fault here is this client's alone.
+ * One client's proxies, one per node. A fault injected here affects only this client.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 public final class NodeLinks implements AutoCloseable {
 
@@ -18,22 +18,22 @@ public final class NodeLinks implements AutoCloseable {
         this.proxies = List.copyOf(proxies);
     }
 
-    /** The way to the node with that index, from 0. */
+    /** Returns the proxy to the node with this index. */
     public FaultProxy to(int index) {
         return proxies.get(index);
     }
 
-    /** All ways, in the order of the nodes. */
+    /** Returns all proxies in the order of the nodes. */
     public List<FaultProxy> all() {
         return proxies;
     }
 
-    /** What this client is configured with, {@code host:port,host:port}. */
+    /** Returns this client's value for the option {@code nodes}: {@code host:port,host:port}. */
     public String addresses() {
         return proxies.stream().map(FaultProxy::address).collect(Collectors.joining(","));
     }
 
-    /** Delays all ways, each direction. */
+    /** Adds this latency to both directions of all proxies. */
     public void delay(Duration eachWay) {
         proxies.forEach(proxy -> proxy.delay(eachWay));
     }

@@ -2,8 +2,8 @@
 package io.camelredlock.testkit;
 
 /**
- * What a test asks for cannot be had on this machine or with these nodes: no container engine, a fault that given nodes cannot
- * suffer. {@link RedisNodesExtension} turns it into a skipped test.
+ * The test needs something that this machine or these nodes lack, such as a container engine or a process to kill.
+ * {@link RedisNodesExtension} skips such a test.
  */
 public final class NotPossibleHereException extends UnsupportedOperationException {
 

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
+import io.camelredlock.testkit.internal.server.ContainerServer;
+import io.camelredlock.testkit.internal.server.EmbeddedServer;
+import io.camelredlock.testkit.internal.server.GivenServer;
+import io.camelredlock.testkit.internal.server.Server;
+import io.camelredlock.testkit.internal.server.ServerSettings;
 import java.util.List;
 import java.util.Locale;
 
@@ -13,7 +18,7 @@ public enum RedisBackend {
     /** Servers that run already, named by the system property {@code redis.nodes}; they can only be cut off. */
     GIVEN;
 
-    /** What the system properties {@code redis.backend} and {@code redis.nodes} ask for; embedded if nothing. */
+    /** Reads the system properties {@code redis.backend} and {@code redis.nodes}. The default is embedded. */
     static RedisBackend configured() {
         String asked = System.getProperty("redis.backend");
         if (asked != null) {

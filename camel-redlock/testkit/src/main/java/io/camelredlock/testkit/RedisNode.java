@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
+import io.camelredlock.testkit.internal.server.ControlClient;
+import io.camelredlock.testkit.internal.server.Server;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
@@ -15,10 +17,10 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * One Redis master: the faults it can suffer, and a control client that looks behind the back of the system under test. The
- * control client opens a connection per call, straight to the node, and waits at most two seconds for an answer.
+ * One Redis server: its faults, and a control client that inspects it independently of the system under test. The
+ * control client opens a direct connection per call and waits at most two seconds for a reply.
  *
- * <p>Not safe for use by several threads at once, reading apart.
+ * <p>Any thread may read, but only one thread at a time may inject faults.
  */
 public final class RedisNode {
 
@@ -52,12 +54,12 @@ public final class RedisNode {
         return host() + ":" + port();
     }
 
-    /** The id of the server's process; another one after a restart. */
+    /** Returns the process id, which changes with each restart. */
     public long pid() {
         return server.pid();
     }
 
-    /** Whether the server's process is there, frozen or not. */
+    /** Returns whether the process exists, frozen or not. */
     public boolean isRunning() {
         return server.isRunning();
     }
@@ -76,31 +78,31 @@ public final class RedisNode {
         }
     }
 
-    /** Stops the process (SIGSTOP): connections are still accepted by the system, answers stay out until {@link #thaw}. */
+    /** Stops the process (SIGSTOP). The kernel still accepts connections, but nothing is answered until {@link #thaw}. */
     public void freeze() {
         server.freeze();
         frozen = true;
     }
 
-    /** Lets a frozen node go on (SIGCONT). It first does all that was asked of it meanwhile, for clients that hung up too. */
+    /** Resumes the process (SIGCONT). It first executes the queued commands, even those of disconnected clients. */
     public void thaw() {
         server.thaw();
         frozen = false;
     }
 
-    /** Ends the process at once (SIGKILL), also a frozen one; returns when it is gone. */
+    /** Kills the process (SIGKILL), frozen or not, and waits until it has exited. */
     public void kill() {
         server.kill();
         frozen = false;
     }
 
-    /** Starts the killed node again on its port. It knows what it had written to disk: nothing, unless started with appendonly. */
+    /** Restarts the killed node on its port with the data on its disk. By default a node writes none. */
     public void restart() {
         requireDead();
         server.restart();
     }
 
-    /** Starts the killed node again on its port, without a memory, and without the mark of {@link #markKnownEmpty}. */
+    /** Restarts the killed node on its port, without data and without the marker of {@link #markKnownEmpty}. */
     public void restartEmpty() {
         requireDead();
         server.restartEmpty();
@@ -111,28 +113,28 @@ public final class RedisNode {
         proxy().cut();
     }
 
-    /** Ends what {@link #cutOff} began; what was sent meanwhile arrives now. */
+    /** Undoes {@link #cutOff} and delivers the bytes that were held back. */
     public void reconnect() {
         proxy().heal();
     }
 
-    /** The proxy that stands before a {@link RedisNodes.Builder#proxied} node. */
+    /** Returns the proxy in front of a {@link RedisNodes.Builder#proxied} node. */
     public FaultProxy proxy() {
         if (proxy == null) {
             throw new IllegalStateException(
-                    "no proxy before node " + address() + "; ask for one with builder().proxied()");
+                    "there is no proxy in front of node " + address() + "; ask for one with builder().proxied()");
         }
         return proxy;
     }
 
-    /** A further proxy to this node, for one client; the caller closes it. */
+    /** Starts another proxy to this node. The caller closes it. */
     public FaultProxy newProxy() {
         return FaultProxy.to(server.host(), server.port());
     }
 
     /**
-     * Writes the mark of a node that has never held a lock, as {@link RedisNodes.Builder#knownEmpty} says.
-     * It is for a node that is empty and known to be so, not for one that has just forgotten its locks.
+     * Marks an independent master as one that has never held a lock. Do not use it on a node that has just lost its
+     * locks. {@link RedisNodes#recover} marks replicated masters.
      */
     public void markKnownEmpty() {
         try (Jedis jedis = jedis()) {
@@ -145,7 +147,7 @@ public final class RedisNode {
         return ControlClient.connect(server, password);
     }
 
-    /** What the node answers to one question. */
+    /** Runs the function on a new direct connection and returns its result. */
     public <T> T ask(Function<Jedis, T> question) {
         try (Jedis jedis = jedis()) {
             return question.apply(jedis);
@@ -217,7 +219,7 @@ public final class RedisNode {
         }
     }
 
-    /** What the server logged since its last start. */
+    /** Returns the server's log since its last start. */
     public String log() {
         return server.log();
     }
@@ -228,25 +230,21 @@ public final class RedisNode {
         return address();
     }
 
-    void thawIfFrozen() {
-        if (frozen) {
-            thaw();
-        }
-    }
-
     /** Undoes all faults and empties the node, as if it had just been started. */
     void recover() {
         if (proxy != null) {
             proxy.restore();
         }
-        thawIfFrozen();
+        if (frozen) {
+            thaw();
+        }
         if (!isRunning()) {
             restartEmpty();
         }
         emptyAndMark(MOST_FLUSHES);
     }
 
-    /** A node that goes on first does what it was asked for while it was frozen, so it may have to be emptied again. */
+    /** A thawed node first executes its queued commands, so it may have to be emptied again. */
     private void emptyAndMark(int attempts) {
         flush();
         try {

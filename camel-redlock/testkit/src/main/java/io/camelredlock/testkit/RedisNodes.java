@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
+import io.camelredlock.testkit.internal.replication.ClusterShards;
+import io.camelredlock.testkit.internal.replication.KnownEmpty;
+import io.camelredlock.testkit.internal.replication.SentinelShards;
+import io.camelredlock.testkit.internal.replication.Shards;
+import io.camelredlock.testkit.internal.server.ServerSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

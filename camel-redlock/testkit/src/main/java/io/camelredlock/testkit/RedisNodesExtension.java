@@ -18,7 +18,7 @@ import org.opentest4j.TestAbortedException;
  * test; registered by an instance field every test gets fresh ones. A parameter of type {@link RedisNodes} is filled in. With
  * {@code @ExtendWith} there are three embedded nodes per class.
  *
- * <p>What the nodes at hand cannot do ({@link NotPossibleHereException}) skips the test. Tests that share the nodes must not run in
+ * <p>A {@link NotPossibleHereException} skips the test. Tests that share the nodes must not run in
  * parallel.
  */
 public final class RedisNodesExtension
@@ -65,7 +65,7 @@ public final class RedisNodesExtension
         return nodes;
     }
 
-    /** What fails here for want of means fails each test later, so that each is reported as skipped. */
+    /** Defers a {@link NotPossibleHereException} to the tests, so that JUnit reports each of them as skipped. */
     @Override
     public void beforeAll(ExtensionContext context) {
         startUnlessStarted(context);

@@ -3,14 +3,26 @@ package io.camelredlock.testkit;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.testkit.internal.contract.AcquireContract;
+import io.camelredlock.testkit.internal.contract.ElectionContract;
+import io.camelredlock.testkit.internal.contract.ExtendContract;
+import io.camelredlock.testkit.internal.contract.Fixture;
+import io.camelredlock.testkit.internal.contract.LockViewContract;
+import io.camelredlock.testkit.internal.contract.NamesContract;
+import io.camelredlock.testkit.internal.contract.OutcomeContract;
+import io.camelredlock.testkit.internal.contract.ReleaseContract;
+import io.camelredlock.testkit.internal.contract.ThreadsContract;
+import io.camelredlock.testkit.internal.contract.UseContract;
+import io.camelredlock.testkit.internal.contract.WaitingContract;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * What every engine must do, whatever its nodes are and as long as a quorum of them answers. A subclass says how an engine is made,
- * and registers a {@link RedisNodesExtension} that says how many nodes there are and where they come from.
+ * The tests that every engine must pass while a quorum of its nodes answers. A subclass creates the engines and
+ * registers a {@link RedisNodesExtension}: independent masters, Sentinel groups, or a cluster of three shards. Some
+ * tests freeze replicated masters briefly, so give those a long {@link RedisNodes.Builder#failureTimeout}.
  *
  * <pre>{@code
  * class OnFiveNodesIT extends RedlockContract {
@@ -35,7 +47,7 @@ public abstract class RedlockContract
                 WaitingContract {
 
     /** The key prefix of all engines but one, whose prefix is empty. */
-    protected static final String KEY_PREFIX = "contract:";
+    protected static final String KEY_PREFIX = Fixture.PREFIX;
 
     private @Nullable Setting setting;
 
@@ -46,13 +58,13 @@ public abstract class RedlockContract
      * Makes an engine; the contract closes it. All engines of a test belong to one cluster, although not all reach its nodes at the
      * same addresses.
      *
-     * @param addresses {@code host:port}, comma separated
-     * @param keyPrefix what stands before the names of locks; may be empty
-     * @param options what the engine is to do
+     * @param addresses the value for the option {@code nodes}
+     * @param keyPrefix the prefix of all lock keys; may be empty
+     * @param options the options of the engine
      */
     protected abstract Redlock connect(String addresses, String keyPrefix, RedlockOptions options);
 
-    /** Harms a minority of the nodes before each test, if the set-up is to be a bad one. Returns those that answer. */
+    /** Override this to break a minority of the nodes before each test. Returns the nodes that still answer. */
     protected List<RedisNode> harm(RedisNodes nodes) {
         return nodes.all();
     }

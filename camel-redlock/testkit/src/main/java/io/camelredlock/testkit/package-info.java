@@ -16,7 +16,7 @@
  * }</pre>
  *
  * <p>Outside of JUnit: {@code try (RedisNodes nodes = RedisNodes.start(5)) { ... }}. {@link io.camelredlock.testkit.FaultProxy}
- * stands between a client and a node and delays, cuts or breaks what passes; {@link io.camelredlock.testkit.JvmProcess} runs a main
+ * delays, cuts or breaks the connections of a client; {@link io.camelredlock.testkit.JvmProcess} runs a main
  * class in a JVM of its own that can be frozen and killed. No process started here outlives the JVM that started it.
  *
  * <p>System properties: {@code redis.backend} = {@code embedded} (default), {@code containers} or {@code given};

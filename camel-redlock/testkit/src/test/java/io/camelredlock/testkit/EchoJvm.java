@@ -7,7 +7,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
 /** Repeats its arguments, then what it hears; exits with the status it is told, and says good-bye if it is asked to end. */
-final class EchoJvm {
+public final class EchoJvm {
 
     private EchoJvm() {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.camelredlock.testkit.internal.server.Unavailable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -158,7 +159,7 @@ class RedisNodesExtensionIT {
         @Test
         @ExtendWith(RedisNodesExtension.class)
         void cannot() {
-            RedisBinary.name("Windows 11", "amd64");
+            throw Unavailable.because("there is no embedded Redis for Windows 11");
         }
     }
 

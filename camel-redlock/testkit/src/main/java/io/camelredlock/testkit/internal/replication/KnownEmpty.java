@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.testkit.internal.replication;
+
+import io.camelredlock.testkit.RedisNode;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import redis.clients.jedis.Jedis;
+
+/** Marks masters as known to be empty, in the format of redlock-jedis. */
+public final class KnownEmpty {
+
+    private static final String ENGINE = "io.camelredlock.jedis.JedisRedlock";
+    private static final String METHOD = "markKnownEmpty";
+
+    private KnownEmpty() {}
+
+    /** Writes the data marker and the configuration epoch for each cell on each master. */
+    public static void mark(Shards shards, List<String> keyPrefixes) {
+        shards.shards().forEach(shard -> {
+            RedisNode master = shards.master(shard);
+            String marker = "%016x:%s:%s:0"
+                    .formatted(
+                            ThreadLocalRandom.current().nextLong(),
+                            master.info("run_id"),
+                            master.info("master_replid"));
+            String epoch = Long.toString(shards.epoch(shard));
+            for (String tag : shards.tags(shard)) {
+                for (String prefix : keyPrefixes) {
+                    String base = prefix.replaceFirst(":$", "");
+                    String node = tag + (base.isEmpty() ? "redlock" : base) + "-node:";
+                    master.command("MSET", node + "marker", marker, node + "epoch", epoch);
+                }
+            }
+        });
+    }
+
+    /** Lets redlock-jedis mark an independent master. That module is tested with this kit, hence the reflection. */
+    public static Consumer<Jedis> marker(List<String> keyPrefixes) {
+        try {
+            MethodHandle method = MethodHandles.publicLookup()
+                    .findStatic(
+                            Class.forName(ENGINE),
+                            METHOD,
+                            MethodType.methodType(void.class, Jedis.class, String.class));
+            @SuppressWarnings("unchecked")
+            BiConsumer<Jedis, String> marker = MethodHandleProxies.asInterfaceInstance(BiConsumer.class, method);
+            return jedis -> keyPrefixes.forEach(prefix -> marker.accept(jedis, prefix));
+        } catch (ClassNotFoundException noEngine) {
+            return jedis -> {};
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException(
+                    ENGINE + "." + METHOD + " has another signature; use matching versions", changed);
+        }
+    }
+}
