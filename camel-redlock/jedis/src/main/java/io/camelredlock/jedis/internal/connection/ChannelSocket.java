@@ -15,9 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket as Jedis and TLS want one, on a channel that does not block. So its reader can sleep until something comes in or
- * somebody wakes it, a peer that hangs up is noticed at once, writing has a time-out as well as reading, and any thread can end
- * it at any time.
+ * A socket for Jedis and TLS on a non-blocking channel. Its reader can sleep until input arrives or another thread wakes it, and so
+ * notices a hang-up at once. Writes time out like reads, and any thread can close the socket.
  *
  * <p>One thread reads or sleeps, one writes; they may be the same.
  */
@@ -28,7 +27,7 @@ public final class ChannelSocket extends Socket {
     private final SocketChannel channel;
     private volatile int timeoutMillis;
     private volatile @Nullable Readiness connecting;
-    private volatile @Nullable Readiness idle; // apart from the next: a late wake-up must not look like a time-out
+    private volatile @Nullable Readiness idle; // separate from input: a late wake-up must not look like a time-out
     private volatile @Nullable Readiness input;
     private volatile @Nullable Readiness output;
     private volatile boolean isClosed;
@@ -56,7 +55,7 @@ public final class ChannelSocket extends Socket {
         }
     }
 
-    /** Sleeps until something comes in (true), somebody wakes it, or the time is over. */
+    /** Sleeps until input arrives (true), another thread calls {@link #wake}, or the time is over. */
     boolean sleep(long nanos) throws IOException {
         return connected(idle).await(TimeUnit.NANOSECONDS.toMillis(nanos));
     }
@@ -69,7 +68,7 @@ public final class ChannelSocket extends Socket {
         }
     }
 
-    /** Reads what is there without waiting: −1 at the end of the stream, 0 if there is nothing. */
+    /** Reads without waiting: −1 at the end of the stream, 0 if there is nothing. */
     int readNow(ByteBuffer into) throws IOException {
         return channel.read(into);
     }
@@ -152,7 +151,7 @@ public final class ChannelSocket extends Socket {
                 boolean isReady = awaitInput();
                 read = channel.read(buffer);
                 if (read == 0 && !isReady) {
-                    // what the peer has not received by now is not to be sent to it later
+                    // The kernel must not deliver unsent commands later.
                     channel.setOption(StandardSocketOptions.SO_LINGER, 0);
                     throw new SocketTimeoutException("no answer in time");
                 }
@@ -160,7 +159,7 @@ public final class ChannelSocket extends Socket {
             return read;
         }
 
-        /** In steps: while this machine stands still, which is no fault of the peer's, only one of them passes. */
+        /** Waits in steps, so that a pause of this machine uses up only one of them. */
         private boolean awaitInput() throws IOException {
             boolean isReady = false;
             for (int step = 0; step < STEPS && !isReady; step++) {
@@ -182,7 +181,7 @@ public final class ChannelSocket extends Socket {
             ByteBuffer buffer = ByteBuffer.wrap(from, offset, length);
             while (buffer.hasRemaining()) {
                 if (channel.write(buffer) == 0 && !writable().await(timeoutMillis)) {
-                    throw new SocketTimeoutException("nothing was taken in time");
+                    throw new SocketTimeoutException("the node accepted no data in time");
                 }
             }
         }

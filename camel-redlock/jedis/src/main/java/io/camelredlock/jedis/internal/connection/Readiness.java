@@ -7,7 +7,7 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** Waits until a channel is ready for one kind of operation. One thread waits, any thread may wake it or end its waiting. */
+/** Waits until a channel is ready for one kind of operation. One thread waits, any thread may wake it or close the selector. */
 public final class Readiness {
 
     private final Selector selector;
@@ -23,7 +23,7 @@ public final class Readiness {
         }
     }
 
-    /** Whether the channel is ready, before the time is over or somebody wakes who waits. */
+    /** Returns false after the time-out or a wake-up. */
     boolean await(long millis) throws IOException {
         try {
             return selector.select(key -> {}, Math.max(1, millis)) > 0;
@@ -32,12 +32,12 @@ public final class Readiness {
         }
     }
 
-    /** Ends the present waiting, or the next. */
+    /** Ends the present wait, or the next. */
     void wake() {
         selector.wakeup();
     }
 
-    /** Ends all waiting for good. */
+    /** Makes all further waits fail. */
     void close() throws IOException {
         selector.close();
     }

@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Speaks to the engine from the threads of one node: one callback at a time, and what a callback throws ends here. Safe for
- * use by several threads.
- */
+/** Calls the engine from the threads of one node, one callback at a time, and catches what a callback throws. Thread-safe. */
 public final class Callbacks {
 
     private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
@@ -65,7 +62,7 @@ public final class Callbacks {
         }
     }
 
-    /** Once: a callback that fails on every answer would fill the log. */
+    /** Logs once, because a callback that fails on every answer would fill the log. */
     private void report(Throwable thrown) {
         if (!hasThrown) {
             hasThrown = true;

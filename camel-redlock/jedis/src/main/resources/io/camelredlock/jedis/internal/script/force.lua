@@ -1,6 +1,5 @@
--- Deletes the given grants, and wakes who waits for them (S-R6). When they should have ended is kept, so that the next taker sees
--- that they are gone before their time, and so is whose they were, to tell it. A grant that was not given stays: the command may be
--- late, and its holder innocent.
+-- Deletes the given grants and notifies waiters (S-R6). The meta hash keeps each grant's end, so that the next holder waits, and its
+-- token, so that the former holder learns the cause. Other grants stay, because this command may arrive late.
 --
 -- KEYS, ARGV  see common.lua; 5 whether to publish, 1 or 0; then for each resource how long its meta hash outlives this, ms (0: for
 --             ever); then the grants as inspect.lua names them; if there are none, whatever is there is deleted
@@ -11,8 +10,8 @@ for i = 6 + count, #ARGV do
   given[ARGV[i]] = true
 end
 
--- When the grant should end. Clients that are not ours note nothing, and may use keys without expiry; who comes next waits for as
--- long as anybody may hold, and that shall be once.
+-- Returns when the grant would have ended. Other libraries record no end and may use keys without expiry, so the longest ttl is the
+-- limit.
 local function ending(own, meta)
   local left = call('PTTL', own)
   local expiry = now + ((left < 0 or left > longest) and longest or left)

@@ -1,4 +1,4 @@
--- Looks who holds, and writes nothing. A grant is named by the SHA-1 of its token, which stays secret.
+-- Reads the holder and writes nothing. A grant is named by the SHA-1 of its token, which stays secret.
 --
 -- KEYS, ARGV  see common.lua
 -- Result      OK … | HELD … ms-left grant member | CONFIG … fingerprint
