@@ -3,7 +3,7 @@ package io.camelredlock.examples.workflow;
 
 import org.apache.camel.builder.RouteBuilder;
 
-/** The third step, in a JVM of its own: goes on under the lock that came with the message, and passes it on. */
+/** The third step, in its own JVM. It adopts the lock from the message and hands it over again. */
 final class ChargeRoute extends RouteBuilder {
 
     private final Orders orders;

@@ -4,10 +4,10 @@ package io.camelredlock.examples.workflow;
 /**
  * One step of one run of an order, as the database keeps it.
  *
- * @param order what it was done for
- * @param run which of the runs of that order it belongs to
- * @param token the fencing token of the lock it was done under
- * @param place the process and thread that did it
+ * @param order the id of the order
+ * @param run the name of the run
+ * @param token the fencing token of the step's lock
+ * @param place the process and thread that ran the step
  */
 record Entry(String order, String run, String step, long token, String place) {
 

@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
-/**
- * The database: what was done for which order, in which order of time. It knows nothing of locks. It remembers the highest
- * fencing token of each order, and refuses what comes with a lower one.
- */
+/** The database. It knows no locks: it stores the highest fencing token of each order and refuses lower ones. */
 final class Orders {
 
     private final DataSource database;
@@ -70,7 +67,7 @@ final class Orders {
         }
     }
 
-    /** Lets an order be worked on. */
+    /** Creates the row of an order. */
     void open(String order) throws SQLException {
         try (Connection connection = database.getConnection();
                 PreparedStatement insert = connection.prepareStatement("insert into orders values (?, 0)")) {
@@ -79,7 +76,7 @@ final class Orders {
         }
     }
 
-    /** All that was written, in the order in which it was. */
+    /** Returns all steps in the order of their writes. */
     List<Entry> history() throws SQLException {
         List<Entry> entries = new ArrayList<>();
         try (Connection connection = database.getConnection();

@@ -3,7 +3,7 @@ package io.camelredlock.examples.workflow;
 
 import org.apache.camel.builder.RouteBuilder;
 
-/** The first two steps, on two threads: the lock goes along through {@code seda}, and to the next JVM with the message. */
+/** The first two steps, on two threads. The lock follows the exchange through {@code seda} and is then handed over. */
 final class ReserveRoute extends RouteBuilder {
 
     private final Orders orders;

@@ -10,10 +10,10 @@ import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.tools.Server;
 
-/** What the workers share: three Redis nodes, a JMS broker and a database, for as long as the example runs. */
+/** The servers that the workers share: three Redis nodes, a JMS broker and a database. */
 final class Servers implements AutoCloseable {
 
-    /** How to reach them. */
+    /** The addresses of the servers. */
     record Addresses(String redis, String broker, String database) {
 
         DataSource dataSource() {
@@ -37,7 +37,7 @@ final class Servers implements AutoCloseable {
         this.database = database;
         this.addresses = new Addresses(
                 redis.addresses(),
-                "tcp://localhost:" + brokerPort + "?consumerWindowSize=0", // a message waits for who has time for it
+                "tcp://localhost:" + brokerPort + "?consumerWindowSize=0", // a frozen worker prefetches nothing
                 "jdbc:h2:tcp://localhost:" + database.getPort() + "/mem:workflow;DB_CLOSE_DELAY=-1");
     }
 

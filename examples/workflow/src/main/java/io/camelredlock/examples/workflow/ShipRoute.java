@@ -3,7 +3,7 @@ package io.camelredlock.examples.workflow;
 
 import org.apache.camel.builder.RouteBuilder;
 
-/** The last step, in a third JVM: the lock is released when its exchange is over. */
+/** The last step, in a third JVM. The lock is released when the exchange completes. */
 final class ShipRoute extends RouteBuilder {
 
     private final Orders orders;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.examples.workflow;
 
-/** The database has seen a higher fencing token: whoever wrote this had lost the lock, and did not know it yet. */
+/** The database has seen a higher fencing token, so the writer has lost its lock. */
 final class StaleStepException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the database shows of the whole: whether the runs of each order came one after the other.
+ * Checks in the database's history that the runs of each order did not overlap.
  *
  * @param completed runs of which all steps were written
  * @param overlaps how often a run wrote after the next one had begun

@@ -11,14 +11,14 @@ import org.apache.camel.main.BaseMainSupport;
 import org.apache.camel.main.Main;
 import org.apache.camel.main.MainListenerSupport;
 
-/** One of the JVMs, with the part of the workflow it is there for. */
+/** A JVM that runs one part of the workflow. */
 final class Worker {
 
     private Worker() {}
 
     /**
-     * Runs until its parent ends: the part ({@code reserve}, {@code charge}, {@code ship}, or {@code linger} for one that charges but
-     * stops before each write for a line on standard input), then how to reach the {@link Servers}.
+     * Runs until its parent exits. The arguments are the part and the addresses of the {@link Servers}. The parts are
+     * {@code reserve}, {@code charge}, {@code ship} and {@code linger}, which charges but pauses before each write.
      */
     public static void main(String[] arguments) throws Exception {
         Servers.Addresses servers = new Servers.Addresses(arguments[1], arguments[2], arguments[3]);
@@ -54,12 +54,12 @@ final class Worker {
         };
     }
 
-    /** Stands still until it is told to go on. */
+    /** Waits for a line on standard input. */
     private static void linger() {
         System.out.println("LINGERS");
         try {
             while (System.in.read() != '\n') {
-                // the rest of the line says nothing
+                // skip the rest of the line
             }
         } catch (IOException gone) {
             throw new UncheckedIOException(gone);

@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** The JVMs that do the work, and what they say. Used by one thread. */
+/** Starts the worker JVMs and reads their output. Not thread-safe. */
 final class Workers implements AutoCloseable {
 
     private static final int PATIENCE_SECONDS = 60;
@@ -22,7 +22,7 @@ final class Workers implements AutoCloseable {
         this.servers = servers;
     }
 
-    /** Starts one for this part of the workflow, and waits until it is ready. */
+    /** Starts a worker for this part of the workflow and waits until it is ready. */
     JvmProcess start(String part) throws InterruptedException {
         JvmProcess worker = JvmProcess.of(Worker.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx96m")
@@ -36,13 +36,13 @@ final class Workers implements AutoCloseable {
         return worker;
     }
 
-    /** Waits for so many lines of a kind, and shows what is told meanwhile. */
+    /** Prints the workers' output until this many lines have matched. */
     void awaitLines(int count, Predicate<String> kind) throws InterruptedException {
         int left = count;
         while (left > 0) {
             String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (line == null) {
-                throw new IllegalStateException("nothing was heard from the workers for " + PATIENCE_SECONDS + " s");
+                throw new IllegalStateException("the workers printed nothing for " + PATIENCE_SECONDS + " s");
             }
             if (!line.equals("READY")) {
                 System.out.println(line);

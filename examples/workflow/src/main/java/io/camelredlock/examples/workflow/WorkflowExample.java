@@ -10,16 +10,16 @@ import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 /**
  * Orders go through four steps in three JVMs, each under one lock from its first step to its last.
  *
- * <p>Needs nothing but the JDK. Says what is done where, and ends with a line that begins with {@code RESULT}. Exit status 0: the
- * runs of an order never overlapped, and all came to their end. With {@code stale} a JVM is frozen in the middle of a step for so
- * long that it loses the lock; exit status 0 then means that the database refused what it wrote afterwards.
+ * <p>Needs nothing but the JDK. Prints each step and a final {@code RESULT} line. Exit status 0: the
+ * runs of an order never overlapped, and all completed. With {@code stale} a JVM is frozen in the middle of a step for so
+ * long that it loses the lock; exit status 0 then means that the database refused its late write.
  */
 public final class WorkflowExample {
 
-    /** How soon a lock is free whose holder crashed, or was frozen. */
-    static final Duration TTL = Duration.ofSeconds(3);
+    /** The lock of a crashed or frozen holder expires after this time. */
+    static final Duration TTL = Duration.ofSeconds(4);
 
-    /** How long a lock may be on its way from one JVM to the next. */
+    /** The longest time that a hand-over may take. */
     static final Duration MAX_TTL = Duration.ofSeconds(20);
 
     private static final int ORDERS = 5;
@@ -44,7 +44,7 @@ public final class WorkflowExample {
         System.exit(passed ? 0 : 1);
     }
 
-    /** Every order twice, all at once. */
+    /** Sends every order twice, all at once. */
     private static boolean orderly(Servers servers, Workers workers, Orders orders) throws Exception {
         for (String part : List.of("reserve", "charge", "ship")) {
             workers.start(part);
@@ -55,10 +55,10 @@ public final class WorkflowExample {
             send("order " + order, "second", servers);
         }
         workers.awaitLines(2 * ORDERS * Verdict.STEPS.size(), line -> line.startsWith("WROTE")); // in any order
-        return tell(Verdict.of(orders.history()), 2 * ORDERS, 0);
+        return report(Verdict.of(orders.history()), 2 * ORDERS, 0);
     }
 
-    /** One order twice; the first time, who charges is frozen before it writes. */
+    /** Sends one order twice and freezes the charging JVM before the first run's write. */
     private static boolean stale(Servers servers, Workers workers, Orders orders) throws Exception {
         workers.start("reserve");
         workers.start("ship");
@@ -73,9 +73,9 @@ public final class WorkflowExample {
         workers.awaitLines(1, line -> line.startsWith("WROTE ship"));
         frozen.send("go on");
         frozen.thaw();
-        System.out.println("THAWED  it goes on where it stood");
+        System.out.println("THAWED  the JVM resumes and attempts its write");
         workers.awaitLines(1, line -> line.startsWith("REFUSED"));
-        return tell(Verdict.of(orders.history()), 1, 1);
+        return report(Verdict.of(orders.history()), 1, 1);
     }
 
     private static void send(String order, String run, Servers servers) throws Exception {
@@ -89,7 +89,7 @@ public final class WorkflowExample {
         }
     }
 
-    private static boolean tell(Verdict verdict, int expected, int refused) {
+    private static boolean report(Verdict verdict, int expected, int refused) {
         boolean passed = verdict.isPassed(expected);
         System.out.printf(
                 "RESULT {\"completed\":%d,\"overlaps\":%d,\"tokensBack\":%d,\"refused\":%d,\"passed\":%b}%n",

@@ -6,7 +6,7 @@ import io.camelredlock.core.Lease;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 
-/** Does a step of the workflow: writes it to the database, with the fencing token of the lock that the exchange holds. */
+/** Writes one step to the database, with the fencing token of the exchange's lock. */
 final class WriteStep implements Processor {
 
     static final String ORDER = "order";
@@ -16,7 +16,7 @@ final class WriteStep implements Processor {
     private final Orders orders;
     private final Runnable pause;
 
-    /** {@code pause} is between the last look at the lock and the write. */
+    /** {@code pause} runs between the last check of the lock and the write. */
     WriteStep(String step, Orders orders, Runnable pause) {
         this.step = step;
         this.orders = orders;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A workflow of several steps under one lock, which goes from thread to thread and from JVM to JVM. */
+/** A workflow whose lock passes from thread to thread and from JVM to JVM. */
 @NullMarked
 package io.camelredlock.examples.workflow;
 
