@@ -17,7 +17,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <exec-plugin.version>3.6.2</exec-plugin.version>
 
-    <!-- Set it to "break-safety" to see that the example would notice two owners. -->
+    <!-- Takes the arguments that README.md lists. -->
     <failover.arguments>keep-safety</failover.arguments>
   </properties>
 

@@ -1,61 +1,101 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.examples.failover;
 
+import io.camelredlock.examples.failover.Recording.Gap;
+import io.camelredlock.examples.failover.Recording.Trigger;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /**
- * One route in three JVMs, five Redis nodes, and about a minute of faults: who owns the route, and was there ever more than one
- * owner?
- *
- * <p>Needs nothing but the JDK. Says on the terminal what happens, writes {@code target/failover.html}, and ends with a line that
- * begins with {@code RESULT}. Exit status 0: there never were two owners, and every new owner came in time. With
- * {@code break-safety} members do not step down and the ledger does not check tokens; the same checks must find that out.
+ * Runs one route in three JVMs, plays the {@link Story}, and draws the run in {@code target/failover.html}. The exit status is 0
+ * if the route never had two owners and each new owner came in time.
  */
 public final class FailoverExample {
 
-    private static final Cast CAST =
-            new Cast(List.of("A", "B", "C"), List.of("R1", "R2", "R3", "R4", "R5"), Duration.ofSeconds(3));
-    private static final Path FOLDER = Path.of("target");
-
     private FailoverExample() {}
 
-    /** Runs the example, with {@code keep-safety}, which is the default, or {@code break-safety}. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        boolean safe = isSafe(List.of(arguments));
-        Terminal terminal = Terminal.ofThisProcess();
-
-        Result result = Result.of(play(safe, terminal));
-
-        Path page = FOLDER.resolve(name(safe) + ".html");
-        Files.writeString(page, Page.of(result));
-        result.tell(terminal);
-        terminal.print("The timeline is in " + page.toAbsolutePath());
-        terminal.print(result.toLine());
-        System.exit(result.isPassed() ? 0 : 1);
+    /** Takes {@code --sentinel} or {@code --cluster} instead of five independent nodes, and {@code break-safety} to fail the check. */
+    public static void main(String[] arguments) throws IOException {
+        List<String> words = new ArrayList<>(List.of(String.join(" ", arguments).split(" ")));
+        boolean safe = !words.remove("break-safety");
+        words.remove("keep-safety");
+        Deployment deployment = Deployment.of(String.join(" ", words));
+        String files = Files.createDirectories(Path.of("target")).toAbsolutePath() + "/failover" + deployment.suffix
+                + (safe ? "" : "-broken");
+        boolean passed;
+        try (RedisNodes redis = deployment.nodes.start()) {
+            passed = run(deployment, redis, safe, files);
+        }
+        System.exit(passed ? 0 : 1);
     }
 
-    private static Chronicle play(boolean safe, Terminal terminal) throws IOException, InterruptedException {
-        try (Stage stage = Stage.set(CAST, FOLDER.resolve(name(safe)), safe, terminal)) {
-            new Script(stage, terminal).play(safe);
-            return stage.recorder().chronicle();
+    private record Deployment(String suffix, String title, RedisNodes.Builder nodes, Consumer<Story> story) {
+
+        static Deployment of(String option) {
+            RedisNodes.Builder nodes = RedisNodes.builder();
+            return switch (option) {
+                case "" -> new Deployment("", "5 Redis nodes", nodes.nodes(5), Story::onIndependentNodes);
+                case "--sentinel" ->
+                    new Deployment("-sentinel", "Redis Sentinel", nodes.sentinel(), Story::behindSentinel);
+                case "--cluster" -> new Deployment("-cluster", "Redis Cluster", nodes.cluster(), Story::inCluster);
+                default ->
+                    throw new IllegalArgumentException(
+                            "unexpected '" + option + "'; usage: [--sentinel | --cluster] [break-safety]");
+            };
         }
     }
 
-    private static String name(boolean safe) {
-        return safe ? "failover" : "failover-broken";
+    private static boolean run(Deployment deployment, RedisNodes redis, boolean safe, String files) throws IOException {
+        Recording recording = new Recording(Path.of(files + "-ledger.txt"));
+        Files.deleteIfExists(recording.ledger);
+        List<RedisNode> servers =
+                deployment.suffix.isEmpty() ? redis.all() : redis.replication().servers();
+        recording.say("three members start with nodes=" + redis.addresses());
+        try (PrintStream log = new PrintStream(files + "-members.log", StandardCharsets.UTF_8);
+                MemberProcesses members = new MemberProcesses(recording, redis.addresses(), safe, log)) {
+            Consumer<Story> story = safe ? deployment.story : Story::freezeLeader;
+            story.accept(new Story(redis, servers, members, recording));
+        } catch (ConditionTimeoutException | TerminalFailureException e) {
+            recording.problems.add(e.getMessage() + "; see " + files + "-members.log");
+        }
+        List<String> overlaps = Overlaps.find(recording.terms(), recording.ticks());
+        recording.problems.addAll(new LinkedHashSet<>(overlaps));
+        recording.problems.forEach(problem -> System.out.println("WRONG: " + problem));
+        Files.writeString(Path.of(files + ".html"), Picture.page(deployment.title, recording, overlaps.size()));
+        System.out.println("The timeline is in " + files + ".html");
+        System.out.println(result(recording, servers.size(), overlaps.size()));
+        return recording.problems.isEmpty();
     }
 
-    private static boolean isSafe(List<String> arguments) {
-        return switch (String.join(" ", arguments)) {
-            case "", "keep-safety" -> true;
-            case "break-safety" -> false;
-            default ->
-                throw new IllegalArgumentException(
-                        "the only arguments are keep-safety and break-safety; given: " + arguments);
-        };
+    private static String result(Recording recording, int nodes, int overlaps) {
+        Function<Trigger, Long> longest = trigger -> recording.gaps.stream()
+                .filter(gap -> gap.trigger() == trigger)
+                .mapToLong(Gap::millis)
+                .max()
+                .orElse(-1);
+        return """
+                RESULT {"nodes":%s,"members":3,"faults":%s,"failovers":%s,"overlaps":%s,"ticksAccepted":%s,"ticksRefused":%s,\
+                "crashFailoverMsMax":%s,"waitedFailoverMsMax":%s,"orderlyHandoverMsMax":%s}""".formatted(
+                        nodes,
+                        recording.faults,
+                        recording.gaps.size(),
+                        overlaps,
+                        recording.countTicks(true),
+                        recording.countTicks(false),
+                        longest.apply(Trigger.KILL),
+                        longest.apply(Trigger.FREEZE),
+                        longest.apply(Trigger.STOP));
     }
 }

@@ -13,24 +13,23 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The protected resource: a file that several processes append to, one at a time, and that checks fencing tokens.
+ * The protected resource: a file that several processes append to and that checks fencing tokens.
  *
- * <p>Its first line is the fence: the highest token seen and the number of the next entry. An attempt with a lower token is
- * refused, however sure its sender is to be the leader. Both are checked and changed under the file's lock, so the file's own
- * order says what came first, whatever became late on its way. Entries carry {@link System#nanoTime()}, which on Linux and
- * macOS reads one clock for all processes of the machine.
- *
- * <p>Several processes may use one file; within a process one thread at a time.
+ * <p>The first line holds the highest token so far, and the ledger refuses any lower one. It checks and appends under a file lock,
+ * so the order of the lines is the true order of the ticks. Within a process, only one thread at a time may append.
  */
 final class Ledger implements AutoCloseable {
 
-    private static final String FENCE = "%019d %010d\n";
-    private static final int FENCE_BYTES = 31;
+    /** One attempt to append. On Linux and macOS all processes share the clock of {@link System#nanoTime()}. */
+    record Tick(long nanos, String member, long token, boolean accepted) {}
+
+    private static final String FENCE = "%019d\n";
+    private static final int FENCE_BYTES = 20;
 
     private final FileChannel file;
     private final boolean fenced;
 
-    /** Opens the file, made if need be. Without a fence it accepts every token: that breaks the safety on purpose. */
+    /** Opens or creates the file. A ledger that is not fenced accepts every token. */
     Ledger(Path path, boolean fenced) throws IOException {
         this.file =
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -41,12 +40,11 @@ final class Ledger implements AutoCloseable {
     Tick append(String member, long token) throws IOException {
         try (FileLock lock = file.lock()) {
             assert lock.isValid();
-            long[] fence = readFence();
-            boolean accepted = token >= fence[0] || !fenced;
-            Tick tick = new Tick(fence[1], System.nanoTime(), member, token, accepted);
-            // The fence first: a process killed between the two writes leaves a gap, not a hole in the fence.
-            write(String.format(Locale.ROOT, FENCE, Math.max(token, fence[0]), fence[1] + 1), 0);
-            write(tick.toLine() + "\n", file.size());
+            long highest = readFence();
+            Tick tick = new Tick(System.nanoTime(), member, token, token >= highest || !fenced);
+            // The fence comes first, so that a process killed between the two writes cannot leave it too low.
+            write(String.format(Locale.ROOT, FENCE, Math.max(token, highest)), 0);
+            write(tick.nanos() + " " + member + " " + token + " " + tick.accepted() + "\n", file.size());
             return tick;
         }
     }
@@ -56,7 +54,12 @@ final class Ledger implements AutoCloseable {
         if (!Files.exists(path)) {
             return List.of();
         }
-        return Files.readAllLines(path).stream().skip(1).map(Tick::parse).toList();
+        return Files.readAllLines(path).stream()
+                .skip(1)
+                .map(line -> line.split(" "))
+                .map(words -> new Tick(
+                        Long.parseLong(words[0]), words[1], Long.parseLong(words[2]), Boolean.parseBoolean(words[3])))
+                .toList();
     }
 
     @Override
@@ -64,14 +67,11 @@ final class Ledger implements AutoCloseable {
         file.close();
     }
 
-    private long[] readFence() throws IOException {
+    private long readFence() throws IOException {
         ByteBuffer line = ByteBuffer.allocate(FENCE_BYTES);
-        if (file.read(line, 0) < FENCE_BYTES) {
-            return new long[] {0, 0};
-        }
-        String[] words =
-                new String(line.array(), StandardCharsets.US_ASCII).trim().split(" ", -1);
-        return new long[] {Long.parseLong(words[0]), Long.parseLong(words[1])};
+        return file.read(line, 0) < FENCE_BYTES
+                ? 0
+                : Long.parseLong(new String(line.array(), StandardCharsets.US_ASCII).trim());
     }
 
     private void write(String text, long position) throws IOException {

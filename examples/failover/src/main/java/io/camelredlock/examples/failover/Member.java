@@ -2,38 +2,45 @@
 package io.camelredlock.examples.failover;
 
 import io.camelredlock.component.RedlockClusterService;
-import java.util.List;
+import io.camelredlock.component.RedlockConstants;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.camel.Processor;
 import org.apache.camel.main.Main;
 
-/**
- * One of the JVMs that run the same route, of which one at a time owns it. Everything a real application needs is here and in
- * {@link OrdersRoute}: a cluster service, bound by a name, and a {@code master:} route. The rest lets the parent watch.
- */
+/** One of the JVMs that compete for the route. Apart from the {@link Probe}, this is all that an application needs. */
 final class Member {
+
+    static final Duration TTL = Duration.ofSeconds(4);
+    static final Duration STEP_DOWN_MARGIN = TTL.dividedBy(5);
 
     private Member() {}
 
-    /** Runs until it is asked to stop (SIGTERM), in the {@link Role} that its arguments tell. */
+    /** Runs until SIGTERM. The arguments are its name, the Redis nodes, the ledger's file, and false to break the safety. */
     public static void main(String[] arguments) throws Exception {
-        Role role = Role.of(List.of(arguments));
-        Witness witness = new Witness(role, System.out);
-        AppendTick append = new AppendTick(role, witness);
+        String name = arguments[0];
+        boolean safe = Boolean.parseBoolean(arguments[3]);
+
+        RedlockClusterService cluster = new RedlockClusterService();
+        cluster.setMemberId(name);
+        cluster.setNodes(arguments[1]);
+        cluster.setTtl(TTL.toMillis());
+        cluster.setMaxTtl(TTL.toMillis());
+        cluster.setStepDownMargin(STEP_DOWN_MARGIN.toMillis());
+        cluster.setDriftFactor(0.05); // tolerates the slow replies of a busy machine
+
+        Probe probe = new Probe(cluster, STEP_DOWN_MARGIN);
+        Ledger ledger = new Ledger(Path.of(arguments[2]), safe);
+        Processor append = exchange -> {
+            long token = exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class);
+            probe.pauseIfAsked();
+            ledger.append(name, token);
+        };
 
         Main camel = new Main();
-        camel.bind("cluster", cluster(role));
-        camel.configure().addRoutesBuilder(role.safe() ? new OrdersRoute(append) : new ObstinateRoute(append));
-        camel.addMainListener(witness);
+        camel.bind("cluster", cluster);
+        camel.configure().addRoutesBuilder(safe ? new OrdersRoute(append) : new UnsafeRoute(append));
+        camel.addMainListener(probe);
         camel.run();
-    }
-
-    private static RedlockClusterService cluster(Role role) {
-        RedlockClusterService cluster = new RedlockClusterService();
-        cluster.setNodes(role.nodes());
-        cluster.setMemberId(role.name());
-        cluster.setTtl(role.ttl().toMillis());
-        cluster.setMaxTtl(role.ttl().toMillis());
-        cluster.setDriftFactor(0.05); // nodes that answer slowly, as on a busy machine, would make the next leader wait
-        cluster.setStepDownMargin(role.stepDownMargin().toMillis());
-        return cluster;
     }
 }

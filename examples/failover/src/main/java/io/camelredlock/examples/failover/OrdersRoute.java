@@ -2,23 +2,21 @@
 package io.camelredlock.examples.failover;
 
 import io.camelredlock.component.RedlockLeadershipPolicy;
+import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 
-/** The route: runs on the leader of its namespace only, and every exchange carries the leadership's fencing token. */
+/** Runs only on the leader of the namespace {@code orders}. The policy gives each exchange the leader's fencing token. */
 final class OrdersRoute extends RouteBuilder {
 
-    static final String TIMER = "timer:tick?period=50&delay=0";
+    private final Processor append;
 
-    private final AppendTick append;
-
-    OrdersRoute(AppendTick append) {
+    OrdersRoute(Processor append) {
         this.append = append;
     }
 
     @Override
     public void configure() {
-        from("master:" + Stage.NAMESPACE + ":" + TIMER)
-                .routeId("tick")
+        from("master:orders:timer:tick?period=50&delay=0")
                 .routePolicy(new RedlockLeadershipPolicy())
                 .process(append);
     }

@@ -13,7 +13,7 @@ class BrokenSafetyIT {
     private static final Pattern OVERLAPS = Pattern.compile("\"overlaps\":(\\d+)");
 
     @Test
-    void twoOwnersAreFoundOutWhenNobodyStepsDownAndNothingIsFenced() {
+    void theCheckFindsTwoOwners() {
         for (int i = 0; i < Integer.getInteger("failover.broken.runs", 1); i++) {
             ExampleRun run = ExampleRun.with("break-safety");
 

@@ -30,7 +30,7 @@ record Browser(Path program) {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .map(Browser::new)
-                .orElseGet(() -> abort("there is no Chromium on the PATH, so nobody looked at the picture"));
+                .orElseGet(() -> abort("there is no Chromium on the PATH to render the picture"));
     }
 
     /** What the browser shows of a page, which is also kept as a PNG file. */

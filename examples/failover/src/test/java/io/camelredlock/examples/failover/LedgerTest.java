@@ -3,6 +3,7 @@ package io.camelredlock.examples.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.examples.failover.Ledger.Tick;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ class LedgerTest {
             Tick second = ledger.append("A", 7);
 
             assertThat(Ledger.read(file)).containsExactly(first, second);
-            assertThat(second.sequence()).isEqualTo(first.sequence() + 1);
             assertThat(second.nanos()).isGreaterThanOrEqualTo(first.nanos());
         }
     }
