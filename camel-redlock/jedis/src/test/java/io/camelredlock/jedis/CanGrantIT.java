@@ -8,8 +8,6 @@ import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.jedis.internal.node.GrantCheck;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node is {@code ok} if it can grant. While it cannot, it says why, all the time, and the log says it once. */
-final class CanGrantIT {
+final class CanGrantIT extends SingleNodeFixture {
 
     private static final Duration TTL = Duration.ofSeconds(2);
 
@@ -34,11 +32,8 @@ final class CanGrantIT {
     @RegisterExtension
     final Engines engines = new Engines();
 
-    private RedisNode redis;
-
     @BeforeEach
-    void find(RedisNodes nodes) {
-        redis = nodes.get(0);
+    void createUser() {
         redis.command("ACL", "SETUSER", "worker", "reset", "on", ">secret", "~*", "&*", "+@all");
     }
 

@@ -9,22 +9,17 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Verb;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a node keeps of its cluster while that is changed (S-N3). */
-final class ChangingClusterIT {
+final class ChangingClusterIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
@@ -32,31 +27,22 @@ final class ChangingClusterIT {
     private static final String CONFIG = "redlock-node:config";
     private static final long LONGEST = 10_000;
 
-    private final List<Conversation> conversations = new ArrayList<>();
-    private RedisNode redis;
     private Conversation before;
     private Conversation during;
     private Conversation after;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        before = conversation(redis.address() + ",127.0.0.1:1", "");
-        during = conversation(redis.address() + ",127.0.0.1:2", redis.address() + ",127.0.0.1:1");
-        after = conversation(redis.address() + ",127.0.0.1:2", "");
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversations.forEach(Conversation::close);
+    void connect() {
+        String old = redis.address() + "," + Unreachable.address();
+        String changed = redis.address() + "," + Unreachable.address();
+        before = conversation(old, "");
+        during = conversation(changed, old);
+        after = conversation(changed, "");
     }
 
     private Conversation conversation(String nodes, String previous) {
         JedisOptionsBuilder options = JedisOptions.builder().nodes(nodes);
-        Conversation conversation =
-                Conversation.with((previous.isEmpty() ? options : options.previousNodes(previous)).build());
-        conversations.add(conversation);
-        return conversation;
+        return converse(previous.isEmpty() ? options : options.previousNodes(previous));
     }
 
     private static Outcome take(Conversation by, String lock) {
@@ -135,10 +121,10 @@ final class ChangingClusterIT {
 
     @Test
     void theLongestTtlIsChangedInTheSameWay() {
-        Conversation old = conversation(RedlockOptions.builder());
-        Conversation both = conversation(
+        Conversation old = converse(RedlockOptions.builder());
+        Conversation both = converse(
                 RedlockOptions.builder().maxTtl(Duration.ofSeconds(20)).previousMaxTtl(Duration.ofSeconds(10)));
-        Conversation next = conversation(RedlockOptions.builder().maxTtl(Duration.ofSeconds(20)));
+        Conversation next = converse(RedlockOptions.builder().maxTtl(Duration.ofSeconds(20)));
 
         assertThat(take(old, "one")).isEqualTo(Outcome.GRANTED);
         assertThat(take(both, "two")).isEqualTo(Outcome.GRANTED);
@@ -147,12 +133,5 @@ final class ChangingClusterIT {
         assertThat(take(both, "four")).isEqualTo(Outcome.GRANTED);
         assertThat(take(next, "five")).isEqualTo(Outcome.GRANTED);
         assertThat(take(old, "six")).isEqualTo(Outcome.INELIGIBLE);
-    }
-
-    private Conversation conversation(RedlockOptionsBuilder options) {
-        Conversation conversation =
-                Conversation.with(JedisOptions.builder().nodes(redis.address()).build(), options.build());
-        conversations.add(conversation);
-        return conversation;
     }
 }

@@ -20,9 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 
-/** The nodes of one engine as a test speaks to them, with what they tell, and their threads. */
+/** Sends commands to the nodes of one engine and records their events and threads. */
 final class Conversation implements NodeListener, AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -109,7 +108,7 @@ final class Conversation implements NodeListener, AutoCloseable {
         return nodes.get(index);
     }
 
-    /** The node's answer, whether it comes at once or later, without what else it shows. */
+    /** Returns the node's answer without its evidence. */
     Answer ask(Command command) {
         return ask(0, command);
     }
@@ -118,7 +117,7 @@ final class Conversation implements NodeListener, AutoCloseable {
         return await(send(nodes.get(index), command)).withEvidence(Evidence.NONE);
     }
 
-    /** The node's answer with all that it shows. */
+    /** Returns the node's answer with its evidence. */
     Answer askInFull(Command command) {
         return await(send(command));
     }
@@ -138,15 +137,13 @@ final class Conversation implements NodeListener, AutoCloseable {
     }
 
     void awaitCondition(String part) {
-        Awaitility.await("condition with '" + part + "', last " + node().condition())
-                .atMost(PATIENCE)
+        Engines.await()
+                .alias("condition with '" + part + "', last " + node().condition())
                 .until(() -> node().condition().contains(part));
     }
 
     void awaitOk() {
-        Awaitility.await("condition ok")
-                .atMost(PATIENCE)
-                .until(() -> node().condition().equals("ok"));
+        Engines.await().alias("condition ok").until(() -> node().condition().equals("ok"));
     }
 
     List<String> events() {
@@ -154,23 +151,20 @@ final class Conversation implements NodeListener, AutoCloseable {
     }
 
     void awaitEvent(String event, int times) {
-        Awaitility.await(event + " " + times + " times")
-                .atMost(PATIENCE)
+        Engines.await()
+                .alias(event + " " + times + " times")
                 .until(() -> events.stream().filter(event::equals).count() >= times);
     }
 
-    /** What was shown unasked, latest last. */
+    /** Returns the evidence from idle checks, oldest first. */
     List<Evidence> observed() {
         return observed;
     }
 
-    /** Waits until an idle node is looked at: for most of a second it will then be asked nothing but what the test asks. */
+    /** Waits for the next idle check. For most of a second after it, the node receives only the test's commands. */
     void awaitLook() {
         int looked = observed.size();
-        Awaitility.await("a look at the node")
-                .atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> observed.size() > looked);
+        Engines.await().alias("a look at the node").until(() -> observed.size() > looked);
     }
 
     boolean hasThreads() {

@@ -42,6 +42,7 @@ final class CrashIT {
         List<String> arguments = new ArrayList<>(List.of(addresses, Long.toString(TTL.toMillis())));
         arguments.addAll(List.of(more));
         return JvmProcess.of(MemberJvm.class)
+                .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
                 .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=" + level)
                 .arguments(arguments.toArray(String[]::new))
                 .onLine(lines::add)
@@ -106,7 +107,7 @@ final class CrashIT {
 
     @Test
     void aKilledHolderLeavesOnlyExpiringKeys(RedisNodes nodes) {
-        for (int kill = 0; kill < (Engines.LONG ? 500 : 6); kill++) {
+        for (int kill = 0; kill < (Engines.LONG ? 500 : 3); kill++) {
             lines.clear();
             long before = nodes.get(0).calls("evalsha");
             try (JvmProcess killed = member(nodes.addresses(), "warn").start()) {

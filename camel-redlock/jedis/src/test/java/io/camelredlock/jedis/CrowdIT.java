@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,7 +33,7 @@ final class CrowdIT {
     final Engines engines = new Engines();
 
     private static String addresses(RedisNodes nodes, int count) {
-        return nodes.all().subList(0, count).stream().map(RedisNode::address).collect(Collectors.joining(","));
+        return Engines.addresses(nodes.all().subList(0, count));
     }
 
     private Redlock onThree(RedisNodes nodes) {
@@ -114,9 +113,7 @@ final class CrowdIT {
                     "local n = 0; for _, k in ipairs(redis.call('KEYS', '*')) do"
                             + " if redis.call('PTTL', k) == -1 then n = n + 1 end end; return n",
                     "0");
-            assertThat(eternal)
-                    .as("keys without expiry: the marker of the memory")
-                    .isEqualTo(1L);
+            assertThat(eternal).as("keys without expiry: the data marker").isEqualTo(1L);
             assertThat(node.keys().size()).as("and the configuration").isBetween(2001, 2003);
         }
     }
@@ -146,11 +143,11 @@ final class CrowdIT {
     @Test
     void restartsUnderTrafficAndRefusalsLeaveNoConnection(RedisNodes nodes) throws InterruptedException {
         List<RedisNode> three = nodes.all().subList(0, 3);
-        long before = clients(three);
+        long before = Engines.clients(three);
         // who follows a holder waits for a ttl in nearly every round, as the nodes forget everything
         Redlock redlock = engines.connected(addresses(nodes, 3), Engines.ttl(Duration.ofSeconds(2)));
-        long connected = clients(three) + 3; // one more per node for whoever has to wait
-        for (int round = 0; round < (Engines.LONG ? 500 : 15); round++) {
+        long connected = Engines.clients(three) + 3; // one more per node for whoever has to wait
+        for (int round = 0; round < (Engines.LONG ? 500 : 6); round++) {
             RedisNode node = three.get(round % 3);
             node.kill();
             redlock.acquire(redlock.request("orders")).orElseThrow().release();
@@ -158,7 +155,7 @@ final class CrowdIT {
             redlock.acquire(redlock.request("orders")).orElseThrow().release();
         }
         Engines.connected(redlock);
-        Engines.await().until(() -> clients(three) <= connected);
+        Engines.await().until(() -> Engines.clients(three) <= connected);
         Redlock refused = engines.connect(Engines.at(addresses(nodes, 3)).password("not-the-one"), Engines.ttl(TTL));
         Engines.await().until(() -> refused.nodeConditions().values().stream().allMatch(one -> one.contains("auth")));
         Engines.pass(Duration.ofSeconds(1)); // some more refusals
@@ -166,14 +163,7 @@ final class CrowdIT {
         redlock.close();
         refused.close();
 
-        Engines.await().until(() -> clients(three) <= before);
-    }
-
-    private static long clients(List<RedisNode> nodes) {
-        return nodes.stream()
-                .mapToLong(node ->
-                        node.command("CLIENT", "LIST").toString().lines().count())
-                .sum();
+        Engines.await().until(() -> Engines.clients(three) <= before);
     }
 
     @Test

@@ -23,20 +23,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * The engines of one test, closed after it; all belong to one cluster, whatever addresses they use. Bounds are as generous as a
- * busy machine needs where only a hang would break them.
- */
+/** Creates the engines of one test and closes them after it. All have the same cluster id, whatever addresses they use. */
 final class Engines implements AfterEachCallback {
 
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** Whether tests take the time that their cases name, with {@code -Dredlock.long=true}; else a part of it. */
+    /** {@code -Dredlock.long=true} raises the repetitions and durations of the stress tests. */
     static final boolean LONG = Boolean.getBoolean("redlock.long");
 
     private static final Keys KEYS = new Keys("redlock:");
@@ -66,7 +64,7 @@ final class Engines implements AfterEachCallback {
         return options().nodes(addresses).clusterId("test");
     }
 
-    /** With the longest time for a vote that the ttl allows, or half a second; and answers of a busy machine are quick enough. */
+    /** Sets the ttl, with a node timeout and a drift factor that tolerate a busy machine. */
     static RedlockOptionsBuilder ttl(Duration ttl) {
         return RedlockOptions.builder()
                 .ttl(ttl)
@@ -74,7 +72,7 @@ final class Engines implements AfterEachCallback {
                 .nodeTimeout(Duration.ofMillis(Math.min(500, ttl.toMillis() / 4)));
     }
 
-    /** {@link #ttl}, and no new holder waits: for tests in which nodes forget, or are out of sight, more often than once a ttl. */
+    /** Like {@link #ttl}, without the takeover wait. For tests whose nodes fail more often than once per ttl. */
     static RedlockOptionsBuilder classic(Duration ttl) {
         return ttl(ttl).takeover(Takeover.CLASSIC);
     }
@@ -128,7 +126,7 @@ final class Engines implements AfterEachCallback {
                 .orElseThrow();
     }
 
-    /** Extends it until all nodes count, those too that granted late. */
+    /** Extends the lease until all nodes count for it, including those that granted late. */
     static void awaitWhole(Iterable<RedisNode> nodes, Lease lease, Duration ttl) {
         String key = key(lease.resources().get(0));
         for (int round = 0; round < 2; round++) {
@@ -144,6 +142,17 @@ final class Engines implements AfterEachCallback {
     /** What the engine says of a node. */
     static String condition(Redlock redlock, String node) {
         return redlock.nodeConditions().getOrDefault(node, "no such node");
+    }
+
+    static String addresses(List<RedisNode> nodes) {
+        return nodes.stream().map(RedisNode::address).collect(Collectors.joining(","));
+    }
+
+    /** Counts the connections to these nodes, including the ones that ask. */
+    static long clients(List<RedisNode> nodes) {
+        return nodes.stream()
+                .mapToLong(node -> Long.parseLong(node.info("connected_clients")))
+                .sum();
     }
 
     static String key(String resource) {

@@ -7,7 +7,6 @@ import static io.camelredlock.jedis.Conversation.extend;
 import static io.camelredlock.jedis.Conversation.heal;
 import static io.camelredlock.jedis.Conversation.inspect;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,21 +17,18 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Token;
-import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.data.Offset;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What answers show of a node's memory and clock (S-T2 to S-T4), on a real server. */
-class EvidenceIT {
+class EvidenceIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS =
@@ -41,22 +37,12 @@ class EvidenceIT {
     private static final String KEY = "redlock:job";
     private static final String META = "{redlock:job}:meta";
 
-    private static final Token MINE = token(1);
-    private static final Token THEIRS = token(2);
-
-    private RedisNode redis;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        conversation = conversation(RedlockOptions.builder().takeover(Takeover.GUARDED));
+    void connect() {
+        conversation = converse(RedlockOptions.builder().takeover(Takeover.GUARDED));
         conversation.awaitOk();
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
     }
 
     @Test
@@ -173,7 +159,7 @@ class EvidenceIT {
         // after an answer that takes longer than driftFactor allows, the next look is not due so late
         RedlockOptionsBuilder options =
                 RedlockOptions.builder().ttl(ttl).driftFactor(0.15).takeover(Takeover.GUARDED);
-        try (Conversation brief = conversation(options)) {
+        try (Conversation brief = converse(options)) {
             long start = Conversation.TICKER.nanos();
             await().atMost(PATIENCE).until(() -> brief.observed().size() >= 10);
 
@@ -186,7 +172,7 @@ class EvidenceIT {
     void classicAsksAndShowsNothing() {
         conversation.close(); // which goes on asking
         redis.flush();
-        try (Conversation classic = conversation(RedlockOptions.builder().takeover(Takeover.CLASSIC))) {
+        try (Conversation classic = converse(RedlockOptions.builder().takeover(Takeover.CLASSIC))) {
             classic.awaitOk();
             long asked = redis.calls("info");
 
@@ -194,10 +180,6 @@ class EvidenceIT {
             assertThat(classic.observed()).isEmpty();
             assertThat(redis.calls("info") - asked).isLessThanOrEqualTo(2);
         }
-    }
-
-    private Conversation conversation(RedlockOptionsBuilder options) {
-        return Conversation.with(Engines.options().nodes(redis.address()).build(), options.build());
     }
 
     private Answer granted() {

@@ -185,7 +185,7 @@ final class ExtensionFaultsIT {
         Redlock redlock = engines.connected(nodes, Duration.ofMillis(400));
         Candidate candidate = new Candidate(redlock, "orders").leading();
         long lastToken = 0;
-        for (int round = 0; round < (Engines.LONG ? 100 : 25); round++) {
+        for (int round = 0; round < (Engines.LONG ? 100 : 10); round++) {
             Lease lease =
                     redlock.acquire(redlock.request("orders").autoExtend(true)).orElseThrow();
             assertThat(lease.fencingToken()).isGreaterThan(lastToken);

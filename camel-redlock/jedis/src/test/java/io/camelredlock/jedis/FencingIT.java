@@ -6,21 +6,16 @@ import static io.camelredlock.jedis.Conversation.acquire;
 import static io.camelredlock.jedis.Conversation.extend;
 import static io.camelredlock.jedis.Conversation.heal;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,26 +25,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The counters on the nodes (S-F1, S-F5). */
 @Tag("servers")
-class FencingIT {
+class FencingIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
 
     private static final String META = "{redlock:job}:meta";
-    private static final Token MINE = token(1);
 
-    private RedisNode redis;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        conversation = Conversation.with(redis.address());
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
+    void connect() {
+        conversation = converse();
     }
 
     @Test

@@ -10,14 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Outcome;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.script.Scripts;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,26 +21,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node may forget scripts at any time: every call works all the same, at most once, in its order. */
 @Tag("servers")
-class ForgottenScriptsIT {
+class ForgottenScriptsIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
 
-    private static final Token MINE = token(1);
-
-    private RedisNode redis;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        conversation = Conversation.with(redis.address());
+    void connect() {
+        conversation = converse();
         conversation.awaitOk();
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
     }
 
     @Test

@@ -7,7 +7,6 @@ import static io.camelredlock.jedis.Conversation.command;
 import static io.camelredlock.jedis.Conversation.extend;
 import static io.camelredlock.jedis.Conversation.inspect;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Answer;
@@ -15,15 +14,11 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Which keys there are on a node, how long they live, and that everybody else's are left alone (S-N1, S-N3). */
 @Tag("servers")
-class KeysOnNodesIT {
+class KeysOnNodesIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
@@ -39,21 +34,12 @@ class KeysOnNodesIT {
     private static final String KEY = "redlock:job";
     private static final String META = "{redlock:job}:meta";
     private static final String CONFIG = "redlock-node:config";
-    private static final Token MINE = token(1);
-    private static final Token THEIRS = token(2);
 
-    private RedisNode redis;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        conversation = Conversation.with(redis.address());
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
+    void connect() {
+        conversation = converse();
     }
 
     @Test

@@ -11,13 +11,12 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Which nodes may be marked as known to be empty, and what comes of it (S-T2). */
-class KnownEmptyIT {
+class KnownEmptyIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS =
@@ -25,13 +24,6 @@ class KnownEmptyIT {
 
     private static final String PREFIX = "redlock:";
     private static final String MARKER = "redlock-node:marker";
-
-    private RedisNode redis;
-
-    @BeforeEach
-    void find(RedisNodes nodes) {
-        redis = nodes.get(0);
-    }
 
     @Test
     void clientsKeepTheKnownEmptyMarker() {
@@ -76,7 +68,7 @@ class KnownEmptyIT {
 
     @Test
     void aReplicaIsNotMarked() {
-        redis.command("REPLICAOF", "127.0.0.1", "1");
+        redis.command("REPLICAOF", "127.0.0.1", Unreachable.port());
 
         assertIsRefused("replica");
 

@@ -6,49 +6,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Token;
 import io.camelredlock.testkit.Direction;
 import io.camelredlock.testkit.FaultProxy;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A connection that misses votes is replaced soon, however long the ttl is (S-C2). */
-final class LateConnectionIT {
+final class LateConnectionIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
 
-    private static final Token MINE = Conversation.token(1);
     private static final Duration TTL = Duration.ofMinutes(2);
 
-    private RedisNode redis;
     private FaultProxy proxy;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        proxy = redis.newProxy();
-        conversation = Conversation.with(
-                Engines.options().nodes(proxy.address()).build(),
+    void connect() {
+        proxy = newProxy();
+        conversation = converse(
+                Engines.options().nodes(proxy.address()),
                 RedlockOptions.builder()
                         .ttl(TTL)
                         .nodeTimeout(Duration.ofMillis(100))
                         .build());
         conversation.awaitOk();
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
-        proxy.close();
     }
 
     @Test

@@ -13,7 +13,6 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,10 +26,6 @@ final class LeaderAvailabilityIT {
 
     @RegisterExtension
     final Engines engines = new Engines();
-
-    private static String addresses(List<RedisNode> nodes) {
-        return nodes.stream().map(RedisNode::address).collect(Collectors.joining(","));
-    }
 
     @Test
     void closingTheLeadersEngineHandsOverAtOnce(RedisNodes nodes) {
@@ -59,10 +54,10 @@ final class LeaderAvailabilityIT {
         List<RedisNode> dead = nodes.all().subList(3, 6);
         frozen.forEach(RedisNode::freeze);
         dead.forEach(RedisNode::kill);
-        Candidate one =
-                new Candidate(engines.connect(Engines.at(addresses(frozen)), RedlockOptions.builder()), "orders");
+        Candidate one = new Candidate(
+                engines.connect(Engines.at(Engines.addresses(frozen)), RedlockOptions.builder()), "orders");
         Candidate other =
-                new Candidate(engines.connect(Engines.at(addresses(dead)), RedlockOptions.builder()), "orders");
+                new Candidate(engines.connect(Engines.at(Engines.addresses(dead)), RedlockOptions.builder()), "orders");
         one.started();
         other.started();
 
@@ -102,7 +97,7 @@ final class LeaderAvailabilityIT {
 
     @Test
     void nodesThatRestartEmptyOneAfterTheOtherChangeNothing(RedisNodes nodes) {
-        String five = addresses(nodes.all().subList(0, 5));
+        String five = Engines.addresses(nodes.all().subList(0, 5));
         List<Candidate> candidates = IntStream.range(0, 3)
                 .mapToObj(i -> new Candidate(engines.connected(five, Engines.ttl(Duration.ofSeconds(3))), "orders"))
                 .toList();
@@ -135,7 +130,7 @@ final class LeaderAvailabilityIT {
         Candidate follower = new Candidate(engines.connected(nodes, Duration.ofSeconds(3)), "orders").following(leader);
         long wanted = nodes.all().size()
                 * 4L; // the leader's, the follower's that asks and that listens, and the one that counts
-        Engines.await().until(() -> clients(nodes) == wanted);
+        Engines.await().until(() -> Engines.clients(nodes.all()) == wanted);
 
         for (int kill = 0; kill < (Engines.LONG ? 30 : 8); kill++) {
             nodes.forEach(node -> node.command("CLIENT", "KILL", "TYPE", "normal"));
@@ -143,16 +138,9 @@ final class LeaderAvailabilityIT {
             Engines.await().during(Duration.ofMillis(200)).until(leader::isLeader);
         }
 
-        Engines.await().until(() -> clients(nodes) == wanted);
+        Engines.await().until(() -> Engines.clients(nodes.all()) == wanted);
         assertThat(leader.told()).containsExactly("gained");
         assertThat(follower.told()).doesNotContain("gained");
-    }
-
-    private static long clients(RedisNodes nodes) {
-        return nodes.stream()
-                .mapToLong(node ->
-                        node.command("CLIENT", "LIST").toString().lines().count())
-                .sum();
     }
 
     @Test
@@ -178,7 +166,7 @@ final class LeaderAvailabilityIT {
         List<RedisNode> three = nodes.all().subList(0, 3);
         three.forEach(node -> node.command("CONFIG", "SET", "timeout", "1"));
         try {
-            Redlock redlock = engines.connected(addresses(three), Engines.ttl(Duration.ofSeconds(12)));
+            Redlock redlock = engines.connected(Engines.addresses(three), Engines.ttl(Duration.ofSeconds(12)));
             Candidate leader = new Candidate(redlock, "orders").leading();
             for (int round = 0; round < (Engines.LONG ? 40 : 2); round++) {
                 Engines.pass(Duration.ofMillis(2300)); // no extension is due so soon

@@ -8,7 +8,6 @@ import static io.camelredlock.jedis.Conversation.extend;
 import static io.camelredlock.jedis.Conversation.heal;
 import static io.camelredlock.jedis.Conversation.inspect;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,22 +18,18 @@ import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.InfoReply;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.MaintenanceCalls;
 import io.camelredlock.jedis.internal.script.ScriptReply;
-import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,28 +38,19 @@ import redis.clients.jedis.CommandArguments;
 
 /** The marker of a node's memory: who writes it, and what it tells (S-T2), on a real server. */
 @Tag("servers")
-class MarkerIT {
+class MarkerIT extends SingleNodeFixture {
     @RegisterExtension
     static final RedisNodesExtension REDIS =
             RedisNodesExtension.of(RedisNodes.builder().nodes(1).unknown());
 
     private static final String MARKER = "redlock-node:marker";
-    private static final Token MINE = token(1);
-    private static final Token THEIRS = token(2);
 
-    private RedisNode redis;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        conversation = conversation(RedlockOptions.builder().takeover(Takeover.GUARDED));
+    void connect() {
+        conversation = converse(RedlockOptions.builder().takeover(Takeover.GUARDED));
         conversation.awaitOk();
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
     }
 
     @Test
@@ -96,7 +82,7 @@ class MarkerIT {
     void theNextClientFindsTheMarkerAndLeavesItAlone() {
         String marker = granted().evidence().incarnation().marker();
 
-        try (Conversation next = conversation(RedlockOptions.builder().takeover(Takeover.GUARDED))) {
+        try (Conversation next = converse(RedlockOptions.builder().takeover(Takeover.GUARDED))) {
             assertThat(next.askInFull(acquire("job", THEIRS))
                             .evidence()
                             .incarnation()
@@ -182,7 +168,10 @@ class MarkerIT {
     @Test
     void anotherHistoryInTheSameProcessIsSeenAtOnce() {
         Incarnation old = granted().evidence().incarnation();
-        try (RedisNodes other = RedisNodes.start(1)) {
+        try (RedisNodes other = RedisNodes.builder()
+                .nodes(1)
+                .arguments("--repl-diskless-sync", "no")
+                .start()) {
             redis.command(
                     "REPLICAOF",
                     other.get(0).host(),
@@ -198,10 +187,6 @@ class MarkerIT {
             assertThat(young.replicationId()).isNotEqualTo(old.replicationId());
             assertThat(young.marker()).isNotEqualTo(old.marker());
         }
-    }
-
-    private Conversation conversation(RedlockOptionsBuilder options) {
-        return Conversation.with(Engines.options().nodes(redis.address()).build(), options.build());
     }
 
     private Answer granted() {

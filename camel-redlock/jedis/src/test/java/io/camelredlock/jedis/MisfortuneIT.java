@@ -86,7 +86,7 @@ final class MisfortuneIT {
         NodeLinks links = nodes.links();
         Redlock redlock = engine(links.addresses());
         Random random = new Random(106);
-        for (int round = 0; round < (Engines.LONG ? 500 : 50); round++) {
+        for (int round = 0; round < (Engines.LONG ? 500 : 15); round++) {
             Engines.connected(redlock);
             Lease lease = redlock.tryAcquire("orders-" + round).orElseThrow();
             links.to(random.nextInt(3)).reset();

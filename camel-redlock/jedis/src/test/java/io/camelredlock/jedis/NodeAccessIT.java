@@ -4,26 +4,19 @@ package io.camelredlock.jedis;
 import static io.camelredlock.jedis.Conversation.PATIENCE;
 import static io.camelredlock.jedis.Conversation.acquire;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Signing in, with and without success. */
-class NodeAccessIT {
+class NodeAccessIT extends SingleNodeFixture {
 
     private static final String SECRET = "open-sesame";
     private static final String WRONG_SECRET = "knock-knock";
@@ -31,21 +24,6 @@ class NodeAccessIT {
     @RegisterExtension
     static final RedisNodesExtension REDIS =
             RedisNodesExtension.of(RedisNodes.builder().nodes(1).password(SECRET));
-
-    private static final Token MINE = token(1);
-
-    private final List<Conversation> conversations = new ArrayList<>();
-    private RedisNode redis;
-
-    @BeforeEach
-    void find(RedisNodes nodes) {
-        redis = nodes.get(0);
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversations.forEach(Conversation::close);
-    }
 
     @Test
     void thePasswordOpensBothConnections() {
@@ -127,12 +105,6 @@ class NodeAccessIT {
 
     private JedisOptionsBuilder options() {
         return Engines.options().nodes(redis.address());
-    }
-
-    private Conversation converse(JedisOptionsBuilder options) {
-        Conversation conversation = Conversation.with(options.build());
-        conversations.add(conversation);
-        return conversation;
     }
 
     private long connections() {

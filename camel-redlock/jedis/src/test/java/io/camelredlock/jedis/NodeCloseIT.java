@@ -5,7 +5,6 @@ import static io.camelredlock.jedis.Conversation.PATIENCE;
 import static io.camelredlock.jedis.Conversation.acquire;
 import static io.camelredlock.jedis.Conversation.inspect;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,33 +13,20 @@ import io.camelredlock.core.Node;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** After close there is no thread, no connection, and no answer but that it is closed. */
-class NodeCloseIT {
+class NodeCloseIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
-
-    private static final Token MINE = token(1);
-
-    private RedisNode redis;
-
-    @BeforeEach
-    void find(RedisNodes nodes) {
-        redis = nodes.get(0);
-    }
 
     @Test
     void queuedCallsAreDeliveredBeforeClosing() {
@@ -104,7 +90,7 @@ class NodeCloseIT {
 
     @Test
     void aDeadNodeCanBeClosed() {
-        Conversation conversation = Conversation.with("127.0.0.1:1");
+        Conversation conversation = Conversation.with(Unreachable.address());
         conversation.awaitCondition("not connected");
 
         conversation.close();

@@ -5,36 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that is killed takes no lock with it, however short ago it was granted. */
+/** A killed node takes no lock with it, however recent the grant. */
 final class NodeDeathIT {
 
     private static final Duration TTL = Duration.ofSeconds(4);
     private static final int LOCKS = 100;
 
     @RegisterExtension
-    static final RedisNodesExtension REDIS = Engines.nodes(3);
+    static final RedisNodesExtension REDIS = Engines.nodes(9);
 
     @RegisterExtension
     final Engines engines = new Engines();
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void locksThatWereJustGrantedSurviveTheDeathOfAnyNode(int dying, RedisNodes nodes) {
-        Redlock redlock = engines.connected(nodes, TTL);
-        List<Lease> held = IntStream.range(0, LOCKS)
-                .mapToObj(i -> Engines.hold(redlock, "lock-" + i))
-                .toList();
+    @Test
+    void freshLocksSurviveTheDeathOfAnyNode(RedisNodes nodes) {
+        List<Lease> held = new ArrayList<>();
+        for (int dying = 0; dying < 3; dying++) { // three separate sets of nodes, so that the test waits only once
+            List<RedisNode> three = nodes.all().subList(3 * dying, 3 * dying + 3);
+            Redlock redlock = engines.connected(Engines.addresses(three), Engines.ttl(TTL));
+            IntStream.range(0, LOCKS).forEach(i -> held.add(Engines.hold(redlock, "lock-" + i)));
+            three.get(dying).kill();
+        }
 
-        nodes.get(dying).kill();
         Engines.pass(TTL.plus(TTL.dividedBy(2)));
 
         assertThat(held).allSatisfy(lease -> assertThat(lease.loss()).isEmpty());

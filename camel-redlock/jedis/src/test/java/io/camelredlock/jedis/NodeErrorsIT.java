@@ -4,7 +4,6 @@ package io.camelredlock.jedis;
 import static io.camelredlock.jedis.Conversation.acquire;
 import static io.camelredlock.jedis.Conversation.inspect;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Call;
@@ -12,25 +11,19 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Ticker;
-import io.camelredlock.core.Token;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever is thrown on a thread of a node, or instead of one, the node is used again afterwards. */
-final class NodeErrorsIT {
+final class NodeErrorsIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
-
-    private static final Token MINE = token(1);
 
     private final AtomicInteger errorsLeft = new AtomicInteger();
     private final AtomicInteger refusalsLeft = new AtomicInteger();
@@ -51,13 +44,6 @@ final class NodeErrorsIT {
             return System.currentTimeMillis();
         }
     };
-
-    private RedisNode redis;
-
-    @BeforeEach
-    void find(RedisNodes nodes) {
-        redis = nodes.get(0);
-    }
 
     private Conversation connect() {
         return Conversation.with(

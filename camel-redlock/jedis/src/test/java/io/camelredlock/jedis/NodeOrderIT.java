@@ -16,12 +16,9 @@ import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.testkit.Direction;
 import io.camelredlock.testkit.FaultProxy;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,18 +26,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** First in, first out, at most once; and what happens to calls when a node falls silent (S-C1, S-C2, S-C3). */
-class NodeOrderIT {
+class NodeOrderIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
-
-    private static final Token MINE = token(1);
 
     /** The shortest socket time-out there is: a second. */
     private static final RedlockOptions SHORT = RedlockOptions.builder()
@@ -49,23 +43,15 @@ class NodeOrderIT {
             .driftFactor(0.001)
             .build();
 
-    private RedisNode redis;
     private FaultProxy proxy;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        proxy = redis.newProxy();
+    void connect() {
+        proxy = newProxy();
         conversation =
                 Conversation.with(Engines.options().nodes(proxy.address()).build(), SHORT);
         conversation.awaitOk();
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
-        proxy.close();
     }
 
     @Test

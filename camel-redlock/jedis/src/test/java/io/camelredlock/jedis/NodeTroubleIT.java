@@ -20,15 +20,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One node of three in trouble is a missing vote and no more; two are told by name and cause, and get well by themselves. */
+/** One failing node of three costs only its vote. Two are reported with their causes. All recover by themselves. */
 final class NodeTroubleIT {
 
     private static final Duration TTL = Duration.ofSeconds(2);
@@ -130,7 +130,7 @@ final class NodeTroubleIT {
     void twoNodesInTroubleAreACleanLossWithTheirReason(Trouble trouble, RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), options());
         Lease lease = Engines.hold(redlock, "held");
-        List<Loss> losses = new ArrayList<>();
+        List<Loss> losses = new CopyOnWriteArrayList<>();
 
         try (AutoCloseable one = trouble.begin(nodes.get(0), Engines.key("held"));
                 AutoCloseable two = trouble.begin(nodes.get(1), Engines.key("held"))) {
@@ -154,15 +154,14 @@ final class NodeTroubleIT {
     void aFullNodeIsNotStormed(RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), options());
         RedisNode full = nodes.get(0);
-        long rejected;
+
         try (AutoCloseable end = Trouble.FULL.begin(full, "none")) {
             for (int i = 0; i < 20; i++) {
                 redlock.acquire(redlock.request("lock-" + i)).orElseThrow().close();
                 Engines.pass(Duration.ofMillis(100));
             }
         }
-        rejected = Long.parseLong(
-                full.ask(jedis -> jedis.info("stats")).replaceAll("(?s).*rejected_connections:(\\d+).*", "$1"));
+        long rejected = Long.parseLong(full.info("rejected_connections"));
 
         assertThat(rejected).as("in about two seconds, two connections").isBetween(1L, 40L);
         Engines.connected(redlock);
@@ -170,14 +169,14 @@ final class NodeTroubleIT {
 
     @Test
     void aNameThatCannotBeResolvedIsAMissingVote(RedisNodes nodes) throws InterruptedException {
-        Redlock redlock = engines.connect(Engines.at(twoOf(nodes) + ",no-such-host.invalid:6379"), options());
+        Redlock redlock = engines.connect(Engines.at(twoOf(nodes) + "," + Unreachable.UNRESOLVABLE), options());
 
         Lease lease = redlock.acquire(redlock.request("orders")).orElseThrow();
 
         assertThat(lease.release()).isEqualTo(Release.RELEASED);
         Engines.await()
                 .until(() ->
-                        Engines.condition(redlock, "no-such-host.invalid:6379").contains("cannot be resolved"));
+                        Engines.condition(redlock, Unreachable.UNRESOLVABLE).contains("cannot be resolved"));
     }
 
     @Test

@@ -13,17 +13,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Outcome;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,32 +26,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The scripts that look whether a lease is kept, and that remove one by force, with each of their replies. */
 @Tag("servers")
-class OperatorScriptsIT {
+class OperatorScriptsIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
 
     private static final String KEY = "redlock:job";
     private static final String META = "{redlock:job}:meta";
-    private static final Token MINE = token(1);
-    private static final Token THEIRS = token(2);
 
     private static final long LONGEST_MILLIS = 10_000;
 
-    private RedisNode redis;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        conversation = Conversation.with(
-                JedisOptions.builder().nodes(redis.address()).build(),
-                RedlockOptions.builder().takeover(Takeover.GUARDED).build());
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
+    void connect() {
+        conversation = converse();
     }
 
     private static Command verify(Token token) {

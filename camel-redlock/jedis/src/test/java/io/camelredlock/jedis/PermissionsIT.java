@@ -5,7 +5,6 @@ import static io.camelredlock.jedis.Conversation.acquire;
 import static io.camelredlock.jedis.Conversation.extend;
 import static io.camelredlock.jedis.Conversation.inspect;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Answer;
@@ -14,45 +13,29 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Token;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a user with few permissions can do, and what is said when one is missing. */
-class PermissionsIT {
+class PermissionsIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
 
     private static final String PASSWORD = "open-sesame";
-    private static final Token MINE = token(1);
-
-    private final List<Conversation> conversations = new ArrayList<>();
-    private RedisNode redis;
-
-    @BeforeEach
-    void find(RedisNodes nodes) {
-        redis = nodes.get(0);
-    }
 
     @AfterEach
     void disconnect() {
-        conversations.forEach(Conversation::close);
         redis.command("ACL", "DELUSER", "worker");
     }
 
@@ -173,15 +156,12 @@ class PermissionsIT {
 
     private Conversation asUser(String rules, RedlockOptions engine) {
         redis.command("ACL", ("SETUSER worker reset on >" + PASSWORD + " " + rules).split(" "));
-        Conversation conversation = Conversation.with(
+        return converse(
                 Engines.options()
                         .nodes(redis.address())
                         .username("worker")
                         .password(PASSWORD)
-                        .clientName("worker")
-                        .build(),
+                        .clientName("worker"),
                 engine);
-        conversations.add(conversation);
-        return conversation;
     }
 }

@@ -8,21 +8,16 @@ import static io.camelredlock.jedis.Conversation.extend;
 import static io.camelredlock.jedis.Conversation.heal;
 import static io.camelredlock.jedis.Conversation.inspect;
 import static io.camelredlock.jedis.Conversation.release;
-import static io.camelredlock.jedis.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.data.Offset;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Each script and each of its replies, on a real server. */
 @Tag("servers")
-class ScriptsIT {
+class ScriptsIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
@@ -38,21 +33,12 @@ class ScriptsIT {
     private static final String KEY = "redlock:job";
     private static final String META = "{redlock:job}:meta";
     private static final String CONFIG = "redlock-node:config";
-    private static final Token MINE = token(1);
-    private static final Token THEIRS = token(2);
 
-    private RedisNode redis;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        conversation = Conversation.with(redis.address());
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
+    void connect() {
+        conversation = converse();
     }
 
     @Test

@@ -11,44 +11,31 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.testkit.FaultProxy;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Who wishes to hear of a release hears of it, whatever happens to the connection in between. */
-class SubscriptionsIT {
+class SubscriptionsIT extends SingleNodeFixture {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
 
-    private static final Token MINE = token(1);
     private static final Resource JOB = Resource.lock("job");
 
-    private RedisNode redis;
     private FaultProxy proxy;
     private Conversation conversation;
 
     @BeforeEach
-    void connect(RedisNodes nodes) {
-        redis = nodes.get(0);
-        proxy = redis.newProxy();
-        conversation = Conversation.with(options().nodes(proxy.address()).build());
+    void connect() {
+        proxy = newProxy();
+        conversation = converse(options().nodes(proxy.address()));
         conversation.awaitOk();
-    }
-
-    @AfterEach
-    void disconnect() {
-        conversation.close();
-        proxy.close();
     }
 
     @Test

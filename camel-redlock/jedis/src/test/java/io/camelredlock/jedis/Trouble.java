@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import redis.clients.jedis.Jedis;
 
-/** Ways in which a node is of no use while its server is there or not, each with what the engine calls it. */
+/** Faults that make a node unusable, each with the condition that the engine reports. */
 enum Trouble {
     DOWN("Connection refused") {
         @Override
@@ -34,6 +34,7 @@ enum Trouble {
             node.command("CONFIG", "SET", "loading-process-events-interval-bytes", "1024");
             AutoCloseable delay = configured(node, "key-load-delay", "1000");
             Socket reloading = command(node, "DEBUG RELOAD");
+            Engines.await().until(() -> node.info("loading").equals("1"));
             return () -> {
                 delay.close();
                 Engines.await().until(node::isAnswering);
@@ -45,7 +46,7 @@ enum Trouble {
     READ_ONLY("replica") {
         @Override
         AutoCloseable begin(RedisNode node, String key) {
-            node.command("REPLICAOF", "127.0.0.1", "1");
+            node.command("REPLICAOF", "127.0.0.1", Unreachable.port());
             return () -> node.command("REPLICAOF", "NO", "ONE");
         }
     },
@@ -102,6 +103,7 @@ enum Trouble {
         AutoCloseable begin(RedisNode node, String key) throws IOException {
             AutoCloseable threshold = configured(node, "busy-reply-threshold", "50");
             Socket script = command(node, "EVAL \"while true do end\" 0");
+            Engines.await().until(() -> !node.isAnswering());
             return () -> {
                 node.command("SCRIPT", "KILL");
                 script.close();
@@ -124,7 +126,7 @@ enum Trouble {
         this.condition = condition;
     }
 
-    /** Begins it on that node, as regards that key; ends it on close. */
+    /** Injects the fault. Closing the result ends it. */
     abstract AutoCloseable begin(RedisNode node, String key) throws IOException;
 
     /** What the node's condition contains meanwhile, as a pattern. */
@@ -138,7 +140,7 @@ enum Trouble {
         return () -> node.command("CONFIG", "SET", option, before);
     }
 
-    /** Holds for new connections, of which there are soon none but this. */
+    /** Sets an option that affects only new connections, and drops all existing ones. */
     private static AutoCloseable forNewConnections(RedisNode node, String option, String value) {
         Jedis control = node.jedis();
         String before = control.configGet(option).getOrDefault(option, "");

@@ -7,29 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
-import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each connection speaks the version of the protocol that was chosen, and what a node says of itself is understood in both. */
-final class WireProtocolIT {
+final class WireProtocolIT extends SingleNodeFixture {
 
     private static final String SECRET = "open-sesame";
 
     @RegisterExtension
     static final RedisNodesExtension REDIS =
             RedisNodesExtension.of(RedisNodes.builder().nodes(1).password(SECRET));
-
-    private RedisNode redis;
-
-    @BeforeEach
-    void find(RedisNodes nodes) {
-        redis = nodes.get(0);
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -59,7 +50,7 @@ final class WireProtocolIT {
     @ParameterizedTest
     @EnumSource
     void aReplicaIsToldFromAMasterInBoth(WireProtocol protocol) {
-        redis.command("REPLICAOF", "127.0.0.1", "1");
+        redis.command("REPLICAOF", "127.0.0.1", Unreachable.port());
         try (Conversation conversation = converse(options(protocol).password(SECRET))) {
             conversation.awaitCondition("it is a replica");
         } finally {
@@ -72,9 +63,5 @@ final class WireProtocolIT {
                 .nodes(redis.address())
                 .clientName(protocol.name())
                 .protocol(protocol);
-    }
-
-    private static Conversation converse(JedisOptionsBuilder options) {
-        return Conversation.with(options.build());
     }
 }
