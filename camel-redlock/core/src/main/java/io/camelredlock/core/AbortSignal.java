@@ -4,30 +4,26 @@ package io.camelredlock.core;
 import io.camelredlock.core.internal.lease.LeaseSignal;
 import java.util.Optional;
 
-/**
- * Tells work under a lease that the lease is gone and the work should end.
- *
- * <p>{@link #isAborted()} asks the clock, so it is right at the call even after a pause. Safe for use by several threads.
- */
+/** Signals that a lease has ended and its work should stop. Thread-safe. */
 public interface AbortSignal {
 
-    /** Whether the lease is not valid any more, judged now. */
+    /** Returns whether the lease has ended. It checks the clock, so it is right even after a pause. */
     boolean isAborted();
 
-    /** Why; empty while the lease is valid. */
+    /** Returns why the lease ended; empty while it is valid. */
     Optional<Loss> cause();
 
     /**
-     * Returns if the lease is valid.
+     * Checks the lease.
      *
-     * @throws LeaseLostException if it is not
+     * @throws LeaseLostException if it has ended
      */
     void throwIfAborted();
 
-    /** Runs the action once when the lease is lost; at once if it is already. Never on a node's or timer's thread. */
+    /** Runs the action once on the callback executor when the lease is lost, or now if it is lost already. */
     void onAbort(Runnable action);
 
-    /** The signal of a lease that was not acquired by {@link Redlock#use}. */
+    /** Creates a signal for any lease. */
     static AbortSignal of(Lease lease) {
         return new LeaseSignal(lease);
     }

@@ -4,14 +4,14 @@ package io.camelredlock.core;
 import java.util.List;
 
 /**
- * What one node said to one command.
+ * One node's answer to one command.
  *
- * @param outcome the verdict
- * @param fences the counters of the resources, in their order, after GRANTED and OK; else empty
- * @param present after HELD, whose grant stands in the way, and after {@link Verb#FORCE}, whose was removed; else nobody's
- * @param reason after LOST, INELIGIBLE and FAILED: why, in words an operator can act on; else empty
- * @param evidence what the reply shows of the node's memory and clock
- * @param members after {@link Verb#STAND}, who stands there; else empty
+ * @param outcome the kind of answer
+ * @param fences for GRANTED and OK, the fencing counter of each resource; otherwise empty
+ * @param present for HELD, the grant that blocks; for {@link Verb#FORCE}, the removed grant
+ * @param reason for LOST, INELIGIBLE and FAILED, the cause, worded for operators; otherwise empty
+ * @param evidence the state of the node's data and clock
+ * @param members for {@link Verb#STAND}, the registered members; otherwise empty
  */
 public record Answer(
         Outcome outcome, List<Long> fences, Present present, String reason, Evidence evidence, List<Member> members) {
@@ -28,25 +28,24 @@ public record Answer(
     private static final Present NOBODY = new Present("", 0);
 
     /**
-     * The grant that stands in the way, or was removed.
+     * A grant that was found on a node.
      *
-     * @param holder the member id of the holder; empty if it did not leave one
-     * @param remainingMillis how long the grant can still live there; −1 if it has no expiry
-     * @param grant after {@link Verb#INSPECT}, what tells this grant from any other: the SHA-1 of its token, which stays secret;
-     *     else empty
+     * @param holder the member id of the holder; empty if the node has none
+     * @param remainingMillis the remaining time to live; −1 if the key does not expire
+     * @param grant for {@link Verb#INSPECT}, the SHA-1 of the secret token, which identifies the grant; otherwise empty
      */
     public record Present(String holder, long remainingMillis, String grant) {
 
-        /** A grant that cannot be told from others of that holder. */
+        /** Creates a grant without an identifier. */
         public Present(String holder, long remainingMillis) {
             this(holder, remainingMillis, "");
         }
     }
 
     /**
-     * One who stands among the members.
+     * A registered member.
      *
-     * @param remainingMillis for how long, if it does not stand anew
+     * @param remainingMillis the time until its entry expires
      */
     public record Member(String id, long remainingMillis) {}
 
@@ -55,32 +54,32 @@ public record Answer(
         members = List.copyOf(members);
     }
 
-    /** The resources are the token's, with these counters. */
+    /** The node granted the resources, with these fencing counters. */
     public static Answer granted(List<Long> fences) {
         return new Answer(Outcome.GRANTED, fences, NOBODY, "", Evidence.NONE, List.of());
     }
 
-    /** Done, with these counters (none after a release). */
+    /** The command succeeded, with these fencing counters. A release has none. */
     public static Answer ok(List<Long> fences) {
         return new Answer(Outcome.OK, fences, NOBODY, "", Evidence.NONE, List.of());
     }
 
-    /** Done, and these stand there. */
+    /** The node lists these members. */
     public static Answer standing(List<Member> members) {
         return new Answer(Outcome.OK, List.of(), NOBODY, "", Evidence.NONE, members);
     }
 
-    /** Somebody else holds, for so many milliseconds at most (−1: no expiry). */
+    /** Somebody else holds a resource for at most this time; −1 means no expiry. */
     public static Answer held(long remainingMillis, String holder) {
         return held(new Present(holder, remainingMillis));
     }
 
-    /** This grant is somebody else's. */
+    /** Somebody else has this grant. */
     public static Answer held(Present grant) {
         return new Answer(Outcome.HELD, List.of(), grant, "", Evidence.NONE, List.of());
     }
 
-    /** The grant of this holder was removed, which could have lived so many milliseconds longer (−1: for ever). */
+    /** The node removed this holder's grant, which had this time left; −1 means no expiry. */
     public static Answer removed(long remainingMillis, String holder) {
         return new Answer(Outcome.OK, List.of(), new Present(holder, remainingMillis), "", Evidence.NONE, List.of());
     }
@@ -95,7 +94,7 @@ public record Answer(
         return without(Outcome.INELIGIBLE, reason);
     }
 
-    /** The node did not do it; whether it may have is unknown unless the reason says so. */
+    /** The command failed. The node may still have executed it, unless the reason rules that out. */
     public static Answer failed(String reason) {
         return without(Outcome.FAILED, reason);
     }
@@ -104,17 +103,17 @@ public record Answer(
         return new Answer(outcome, List.of(), NOBODY, reason, Evidence.NONE, List.of());
     }
 
-    /** The same, with what the reply shows of the node. */
+    /** Returns a copy with this evidence. */
     public Answer withEvidence(Evidence shown) {
         return new Answer(outcome, fences, present, reason, shown, members);
     }
 
-    /** After HELD or a removal, how long that grant can still live there, or could have; −1 if it has no expiry. */
+    /** Returns {@link Present#remainingMillis} of the blocking or removed grant. */
     public long remainingMillis() {
         return present.remainingMillis();
     }
 
-    /** After HELD or a removal, the member id of that holder; empty if it did not leave one. */
+    /** Returns {@link Present#holder} of the blocking or removed grant. */
     public String holder() {
         return present.holder();
     }

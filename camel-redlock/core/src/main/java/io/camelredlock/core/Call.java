@@ -5,10 +5,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * A command on its way to a node, with the place its answer goes to.
- *
- * <p>Until the node begins to write it, it can be withdrawn and is then as if it had never been sent: no release has to
- * follow it. Safe for use by several threads.
+ * A command on its way to a node, with the recipient of the answer. The engine can withdraw it until the node starts
+ * to write it; no release has to follow then. Thread-safe.
  */
 public final class Call {
 
@@ -28,22 +26,22 @@ public final class Call {
         this.recipient = recipient;
     }
 
-    /** What to do. */
+    /** Returns the command. */
     public Command command() {
         return command;
     }
 
-    /** Called by the node before the first byte is written; false means: drop it without a word. */
+    /** The node calls this before it writes the first byte. If it returns false, the node drops the call unanswered. */
     public boolean begin() {
         return state.compareAndSet(State.QUEUED, State.BEGUN);
     }
 
-    /** Called by the engine; true means: it was not written and never will be, and no answer comes. */
+    /** The engine calls this to cancel. If it returns true, the command is never written or answered. */
     public boolean withdraw() {
         return state.compareAndSet(State.QUEUED, State.WITHDRAWN);
     }
 
-    /** Called by the node, from its own thread, at most once; later answers and those to withdrawn calls are dropped. */
+    /** The node calls this from its own thread. Repeated answers and answers to withdrawn calls are ignored. */
     public void answer(Answer answer) {
         State before = state.getAndUpdate(now -> now == State.WITHDRAWN ? now : State.ANSWERED);
         if (before == State.QUEUED || before == State.BEGUN) {

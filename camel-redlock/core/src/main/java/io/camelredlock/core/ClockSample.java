@@ -2,9 +2,9 @@
 package io.camelredlock.core;
 
 /**
- * One look at a node's clock (S-T4). Immutable.
+ * One reading of a node's clock (S-T4). Immutable.
  *
- * @param nodeMillis the node's time inside the script; 0 if it is not known
+ * @param nodeMillis the node's time inside the script; 0 if unknown
  * @param sentNanos the engine's ticker when the command was sent
  * @param receivedNanos the engine's ticker when the reply had been read
  */
@@ -13,7 +13,7 @@ public record ClockSample(long nodeMillis, long sentNanos, long receivedNanos) {
     /** The node's time is not known. */
     public static final ClockSample NONE = new ClockSample(0, 0, 0);
 
-    /** How long the look took, within which the node's time is known. */
+    /** Returns the round-trip time, which is the uncertainty of the reading. */
     public long tookNanos() {
         return receivedNanos - sentNanos;
     }

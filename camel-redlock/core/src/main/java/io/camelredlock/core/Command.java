@@ -4,16 +4,17 @@ package io.camelredlock.core;
 import java.util.List;
 
 /**
- * One message to one node. A value: a node that cannot deliver it answers so and never delivers it later, releases excepted.
+ * One message to one node. A node that reports that it cannot deliver a command never sends it later, except for a
+ * release.
  *
- * @param verb what to do
- * @param resources on what: sorted, distinct; all or none of them; at least one but for {@link Verb#STAND}
- * @param tokens in whose name: one token, and for a release all that were ever issued to this node. For {@link Verb#FORCE} no tokens,
- *     as those are secret, but what {@link Answer.Present#grant} says of each grant to remove; none: whatever is there
- * @param ttlMillis how long the node keeps the grant; for a release, how long the keys could live without it
- * @param fences one number per resource: the proposal for {@link Verb#ACQUIRE} and {@link Verb#MINT}, the floor for
- *     {@link Verb#EXTEND} and {@link Verb#HEAL}; empty for the others
- * @param member the id of the member that asks, shown to others as holder
+ * @param verb the operation
+ * @param resources the resources, sorted and distinct; empty only for {@link Verb#STAND}
+ * @param tokens the owner's token; for a release, all tokens sent to this node. For {@link Verb#FORCE}, the {@link
+ *     Answer.Present#grant} of each grant to remove, or none to remove any
+ * @param ttlMillis how long the node keeps the keys; for a release, how long they could still live
+ * @param fences one number per resource: the proposal for {@link Verb#ACQUIRE}, {@link Verb#ADOPT} and {@link
+ *     Verb#MINT}, the minimum for {@link Verb#EXTEND} and {@link Verb#HEAL}; otherwise empty
+ * @param member the sender's member id, which others see as the holder
  */
 public record Command(
         Verb verb, List<Resource> resources, List<Token> tokens, long ttlMillis, List<Long> fences, String member) {

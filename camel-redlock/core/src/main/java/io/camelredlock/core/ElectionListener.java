@@ -4,19 +4,19 @@ package io.camelredlock.core;
 import java.util.Optional;
 
 /**
- * Is told of leadership, in order, one call at a time per election, never on a node's or timer's thread.
+ * Receives the events of an election on the callback executor, in order and one at a time.
  *
- * <p>So a call that does not return keeps the next from coming: start the work of a leader in {@link #gained}, do not do it there, or
- * {@link #lost} is never told.
+ * <p>A call that blocks delays the next one. Start the leader's work in {@link #gained} but run it elsewhere, or
+ * {@link #lost} cannot reach you.
  */
 public interface ElectionListener {
 
-    /** We lead. State has already changed when this is called, and may have changed again: ask the election. */
+    /** This member has become the leader. The state may have changed again since; ask the election. */
     default void gained(LeaderElection election) {}
 
-    /** We do not lead any more. */
+    /** This member no longer leads. */
     default void lost(LeaderElection election, Loss loss) {}
 
-    /** Another member leads, as far as is known, or nobody. */
+    /** Another member leads now, or no leader is known. */
     default void leaderChanged(LeaderElection election, Optional<String> leader) {}
 }

@@ -3,7 +3,6 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.time.BootClock;
 import io.camelredlock.core.internal.time.JdkScheduler;
-import io.camelredlock.core.internal.time.RetryingScheduler;
 import io.camelredlock.core.internal.time.SystemTicker;
 import java.security.SecureRandom;
 import java.util.concurrent.Executor;
@@ -12,14 +11,15 @@ import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 
 /**
- * Time, timers, threads and chance, as an engine is given them: it makes none of its own, so it also runs in virtual time.
+ * The clocks, timers, threads and random numbers of an engine. The engine creates none itself, so it can run in
+ * virtual time.
  *
  * @param ticker the clocks
- * @param scheduler the timers, on a thread used for nothing else
- * @param callbacks runs listeners and continuations of the user's; may be slow
- * @param random for tokens and jitter; unpredictable in production
- * @param whenClosed frees what belongs to the engine alone; run when it is closed
- * @param metrics is told what the engine does
+ * @param scheduler the timers, on a dedicated thread
+ * @param callbacks runs the user's listeners and continuations, which may be slow
+ * @param random generates tokens and jitter; must be unpredictable in production
+ * @param whenClosed runs when the engine closes, to free its resources
+ * @param metrics receives the engine's measurements
  */
 public record Environment(
         Ticker ticker,
@@ -29,32 +29,26 @@ public record Environment(
         Runnable whenClosed,
         Metrics metrics) {
 
-    /** An environment without metrics. */
+    /** Creates an environment without metrics. */
     public Environment(
             Ticker ticker, Scheduler scheduler, Executor callbacks, RandomGenerator random, Runnable whenClosed) {
         this(ticker, scheduler, callbacks, random, whenClosed, Metrics.NONE);
     }
 
-    /** The same, telling these metrics. */
-    public Environment withMetrics(Metrics told) {
-        return new Environment(ticker, scheduler, callbacks, random, whenClosed, told);
+    /** Returns a copy with these metrics. */
+    public Environment withMetrics(Metrics newMetrics) {
+        return new Environment(ticker, scheduler, callbacks, random, whenClosed, newMetrics);
     }
 
-    /** The same, whose scheduler takes every timer. */
-    Environment withRetryingScheduler() {
-        Scheduler retrying = new RetryingScheduler(scheduler, ticker);
-        return new Environment(ticker, retrying, callbacks, random, whenClosed, metrics);
-    }
-
-    /** The same, freeing this when it is closed. */
-    public Environment withWhenClosed(Runnable freeing) {
-        return new Environment(ticker, scheduler, callbacks, random, freeing, metrics);
+    /** Returns a copy that runs this action when the engine closes. */
+    public Environment withWhenClosed(Runnable action) {
+        return new Environment(ticker, scheduler, callbacks, random, action, metrics);
     }
 
     /**
-     * The clocks of this machine and a timer thread from the given factory, which ends with the engine.
+     * Uses the clocks of this machine and a timer thread from the factory. The thread ends with the engine.
      *
-     * @param callbacks runs the user's code; not shut down by the engine
+     * @param callbacks runs the user's code; the engine does not shut it down
      */
     public static Environment system(ThreadFactory threads, Executor callbacks) {
         JdkScheduler scheduler = new JdkScheduler(threads);
@@ -66,7 +60,7 @@ public record Environment(
                 scheduler::shutDown);
     }
 
-    /** On a thread of its own if the others are busy or gone: what blocks must not stop a node or the timers. */
+    /** Falls back to a new thread, because user code must not block a node or timer thread. */
     private static void execute(Runnable task, Executor callbacks, ThreadFactory threads) {
         try {
             callbacks.execute(task);

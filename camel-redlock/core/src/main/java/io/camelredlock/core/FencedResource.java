@@ -6,11 +6,11 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Guards something that one process alone reaches, against holders who do not know yet that they are none: remembers the highest
- * fencing token it has seen, and runs no work of a lower one.
+ * Protects a resource of this process from stale holders. It remembers the highest fencing token and rejects work with
+ * a lower one.
  *
- * <p>Works run one after the other, so that none that was let in goes on behind a newer one. What several processes reach must
- * compare tokens itself, where its data is; a guard in one of them does not see the others. Safe for use by several threads.
+ * <p>Work runs one at a time, so older work never overlaps newer work. A resource that several processes use must
+ * compare the tokens itself, where it stores its data. Thread-safe.
  */
 public final class FencedResource {
 
@@ -19,29 +19,29 @@ public final class FencedResource {
 
     private volatile long highest;
 
-    /** Lets the first token in, whichever it is. The name is for people. */
+    /** Creates a guard that accepts any first token. The name appears in exceptions. */
     public FencedResource(String name) {
         this(name, 0);
     }
 
-    /** Goes on after a restart, with the {@link #highest} token from before. */
+    /** Creates a guard that continues after a restart with the saved {@link #highest} token. */
     public FencedResource(String name, long highest) {
         this.name = name;
         this.highest = highest;
     }
 
-    /** The highest token so far; 0 if none has come. */
+    /** Returns the highest token so far; 0 before the first. */
     public long highest() {
         return highest;
     }
 
     /**
-     * Runs the work on this thread unless a newer holder has been here.
+     * Runs the work on this thread unless a newer holder has used the resource.
      *
-     * @param fencingToken of the lease the work belongs to, as the lease told when it was acquired
-     * @return what the work returned
-     * @throws StaleFencingTokenException if a higher token has come before: the work was not begun
-     * @throws Exception what the work threw; the token counts all the same
+     * @param fencingToken the token of the lease that the work runs under
+     * @return the result of the work
+     * @throws StaleFencingTokenException if the guard has seen a higher token; the work has not started
+     * @throws Exception if the work throws; the guard still remembers the token
      */
     public <T> T run(long fencingToken, Callable<T> work) throws Exception {
         turn.lock();

@@ -4,11 +4,11 @@ package io.camelredlock.core;
 import java.util.List;
 
 /**
- * What {@link Redlock#forceRelease} removed. Immutable.
+ * The result of {@link Redlock#forceRelease}. Immutable.
  *
- * @param members whose grants were removed, sorted, as far as they had left a name; empty if there was none
- * @param votes what each node did, in the configured order: granted if it removed a grant, lost if there was none, held if somebody
- *     acquired the resource after the release had begun, whose grant stays
+ * @param members the sorted ids of the removed holders, where the nodes knew them
+ * @param votes each node's answer in the configured order: GRANTED if it removed a grant, LOST if it had none, HELD if
+ *     it kept the grant of a newer holder
  */
 public record ForcedRelease(List<String> members, List<Vote> votes) {
 

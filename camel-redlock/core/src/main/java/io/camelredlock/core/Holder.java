@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Who holds a lock, as a quorum of nodes says. Immutable.
+ * The holder of a lock according to a quorum of nodes. Immutable.
  *
- * @param memberId the member that acquired it; empty if the key there is not one of ours
- * @param remaining how long the longest of its grants lasts if it is not extended; {@link LeaseRequest#FOREVER} if it does not expire
- * @param votes what each node said, in their configured order
+ * @param memberId the holder's id; empty if another library wrote the key
+ * @param remaining the longest time to live among its keys; {@link LeaseRequest#FOREVER} if one does not expire
+ * @param votes the answers of the nodes, in the configured order
  */
 public record Holder(String memberId, Duration remaining, List<Vote> votes) {
 

@@ -2,7 +2,7 @@
 package io.camelredlock.core;
 
 /**
- * What tells one memory of a node from the next (S-T2). Immutable.
+ * Identifies one data set of a node (S-T2). Immutable.
  *
  * @param marker the text of the node's marker key, {@code random:runId:replicationId:nodeTimeMs}, as the script saw it; empty
  *     if there was none

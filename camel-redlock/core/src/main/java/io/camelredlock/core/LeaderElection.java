@@ -9,9 +9,10 @@ import io.camelredlock.core.internal.election.LeaderCache;
 import io.camelredlock.core.internal.election.LeadershipTerm;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.Cluster;
 import io.camelredlock.core.internal.round.OptionRules;
+import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,27 +25,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member's part in the election of a leader for a namespace: follower, leader while a lease lasts, follower again.
+ * One member's part in the leader election of a namespace. The member leads while it holds the lease.
  *
- * <p>It survives every outage and exception: until it is stopped it goes on taking part. Whether it leads is judged by the
- * clock at the call, {@code stepDownMargin} before the lease's deadline; events follow the state, never the other way
- * round. No method blocks or throws because of Redis. Safe for use by several threads; may be stopped and started again any
- * number of times.
+ * <p>It keeps competing through outages and exceptions until it is stopped, and can be restarted. Leadership ends
+ * {@code stepDownMargin} before the lease does, by the clock at each call. The state changes before the listener hears
+ * of it. No method blocks or throws because of Redis. Thread-safe.
  */
 public final class LeaderElection {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
-    /** What the user wants of this member. */
     private enum Mode {
         STOPPED,
         COMPETING,
         OBSERVING
     }
 
-    private final Cluster cluster;
+    private final Timers timers;
+    private final RedlockOptions options;
     private final String namespace;
-    private final LeaseRequest request;
+    private final Campaign campaign;
+    private final Alarm backOff;
     private final ElectionEvents events;
     private final LeaderCache knownLeader;
     private final InlineSerialExecutor serial = new InlineSerialExecutor(failure -> recover());
@@ -55,74 +56,77 @@ public final class LeaderElection {
     private @Nullable LeadershipTerm begun;
     private @Nullable LeadershipTerm leaving;
     private CompletionStage<?> released = CompletableFuture.completedStage(null);
-    private final Campaign campaign;
 
-    LeaderElection(LockRegistry registry, String namespace, ElectionListener listener) {
-        this.cluster = registry.cluster();
+    LeaderElection(
+            LockRegistry registry, Timers timers, RedlockOptions options, String namespace, ElectionEvents events) {
+        this.timers = timers;
+        this.options = options;
         this.namespace = namespace;
-        this.request = LeaseRequest.of(cluster.options(), List.of(Resource.leadership(namespace)))
+        LeaseRequest request = LeaseRequest.of(options, List.of(Resource.leadership(namespace)))
                 .timeout(LeaseRequest.FOREVER)
                 .retryCount(RedlockOptions.UNLIMITED)
                 .autoExtend(true);
-        this.events = new ElectionEvents(this, listener, cluster);
-        this.knownLeader = new LeaderCache(cluster);
+        this.events = events;
+        this.backOff = new Alarm(timers, serial);
+        this.knownLeader = new LeaderCache(timers, options);
         this.campaign = new Campaign(registry, request, serial, this::elected, this::observed);
     }
 
-    /** What is led. */
+    /** Returns the namespace of this election. */
     public String namespace() {
         return namespace;
     }
 
-    /** The id of this member, as the others see it. */
+    /** Returns the id by which other members know this one. */
     public String memberId() {
-        return cluster.options().memberId();
+        return options.memberId();
     }
 
-    /** Competes, in the background. During an orderly stop that is not finished it resumes the same term. */
+    /** Starts to compete in the background. During an unfinished {@link #stop} it resumes the same term. */
     public void start() {
         enter(Mode.COMPETING);
     }
 
-    /** {@link #start} after {@link #disable}. */
+    /** Competes again after {@link #disable}. */
     public void enable() {
         enter(Mode.COMPETING);
     }
 
-    /** Whether it was told not to compete but to look on. */
+    /** Returns whether the member only observes the election. */
     public boolean isDisabled() {
         return mode == Mode.OBSERVING;
     }
 
     /**
-     * Ends taking part, in order: from now on it does not lead and tells nothing; the lease is kept, extended, until
-     * {@code drained} completes, whatever way, and then released, so that the next leader begins after our work ended.
+     * Leaves the election. The member stops leading at once, without a call to the listener. The engine extends the lease
+     * until {@code drained} completes or fails, and then releases it, so that the next leader starts after our work.
      *
-     * @return completes when nothing is held any more
+     * @return completes when the member holds nothing any more
      */
     public CompletionStage<Void> stop(CompletionStage<?> drained) {
         return leave(Mode.STOPPED, drained, null);
     }
 
-    /** {@link #stop} because the engine is closed, which the listener of a leader learns. */
+    /** Stops because the engine closes, and reports the loss to the listener. */
     CompletionStage<Void> close() {
-        Loss closed = Losses.of(Loss.Reason.CLOSED, "the engine was closed");
-        return leave(Mode.STOPPED, CompletableFuture.completedFuture(null), closed);
+        return leave(Mode.STOPPED, CompletableFuture.completedFuture(null), Losses.CLOSED);
     }
 
-    /** {@link #stop}, but goes on looking who leads, and tells that it was lost. */
+    /** Like {@link #stop}, but reports the loss to the listener and keeps observing who leads. */
     public CompletionStage<Void> disable(CompletionStage<?> drained) {
         return leave(Mode.OBSERVING, drained, Losses.of(Loss.Reason.RELEASED, "disabled"));
     }
 
-    /** Ends taking part although work is still running: the lease is neither extended nor released, it expires. */
+    /** Leaves the election while work is still running. The lease is left to expire. */
     public void abandon() {
         mode = Mode.STOPPED;
         LeadershipTerm ended = term;
         term = null;
         serial.run(() -> {
             campaign.end();
-            abandon(ended == null ? term : ended); // won at this very moment
+            backOff.cancel();
+            events.ended(this, null);
+            abandon(ended == null ? term : ended); // a term may have started just now
             term = null;
             abandon(leaving);
             leaving = null;
@@ -135,40 +139,34 @@ public final class LeaderElection {
         }
     }
 
-    /** Whether this member leads, judged now. */
+    /** Returns whether this member leads at this moment. */
     public boolean isLeader() {
-        LeadershipTerm now = term;
-        return now != null && now.isLeading();
+        return !remaining().isZero();
     }
 
-    /** How long it may lead if no extension succeeds any more; zero if it does not lead. */
+    /** Returns how long the member may lead without another extension; zero if it does not lead. */
     public Duration remaining() {
         LeadershipTerm now = term;
         return now == null ? Duration.ZERO : now.remaining();
     }
 
-    /** The fencing token of the present term; empty if it does not lead or the engine runs without fencing. */
+    /** Returns the fencing token of the current term; empty if the member does not lead or fencing is off. */
     public OptionalLong fencingToken() {
         LeadershipTerm now = term;
         return now == null || !now.isLeading() ? OptionalLong.empty() : now.fencingToken();
     }
 
-    /**
-     * The fencing token for work that begins now. Other than {@link #fencingToken} it is there while an orderly stop drains as
-     * well: the sources of work stop one by one, and what they still let in is ours as long as the lease is.
-     */
+    /** Like {@link #fencingToken}, but also present while {@link #stop} drains, when work may still start. */
     public OptionalLong heldFencingToken() {
         LeadershipTerm last = latest;
         return last == null || !last.isLeading() ? OptionalLong.empty() : last.fencingToken();
     }
 
     /**
-     * Does the work, on this thread, if this member may lead for so long yet, as far as the clock tells; see {@link
-     * Lease#runIfValid}.
+     * Runs the work on this thread if enough of the term is left, and returns its result; see {@link Lease#runIfValid}.
      *
-     * @return what the work returned
-     * @throws ValidityTooShortException if less is left, or it does not lead: the work was not begun
-     * @throws Exception what the work threw
+     * @throws ValidityTooShortException if less is left or the member does not lead; the work has not started
+     * @throws Exception if the work throws
      */
     public <T> T runIfLeader(Duration minRemaining, Callable<T> work) throws Exception {
         OptionRules.atLeast("minRemaining", minRemaining, Duration.ZERO);
@@ -176,7 +174,7 @@ public final class LeaderElection {
         return work.call();
     }
 
-    /** The member that leads, as far as is known here; empty if nobody is known to lead. Asks nobody. */
+    /** Returns the last known leader, or empty. It does not contact Redis. */
     public Optional<String> leader() {
         return isLeader() ? Optional.of(memberId()) : knownLeader.get();
     }
@@ -187,7 +185,7 @@ public final class LeaderElection {
             LeadershipTerm resumed = leaving;
             leaving = null;
             if (resumed != null && resumed.resume()) {
-                campaign.end(); // who was disabled looks on meanwhile
+                campaign.end(); // a disabled member was observing
                 lead(resumed);
             } else {
                 restart();
@@ -195,21 +193,18 @@ public final class LeaderElection {
         });
     }
 
-    /** {@code told}: what the listener hears if this member leads. */
-    private CompletionStage<Void> leave(Mode next, CompletionStage<?> drained, @Nullable Loss told) {
+    private CompletionStage<Void> leave(Mode next, CompletionStage<?> drained, @Nullable Loss reported) {
         mode = next;
         LeadershipTerm ended = term;
         term = null; // at once, so that nobody takes us for the leader while the work drains
         CompletableFuture<Void> left = new CompletableFuture<>();
         serial.run(() -> {
-            LeadershipTerm led = ended == null ? term : ended; // won at this very moment
+            LeadershipTerm led = ended == null ? term : ended; // a term may have started just now
             term = null;
             if (led != null && leaving == null) {
                 leaving = led;
                 led.leave();
-                if (told != null) {
-                    events.lost(told);
-                }
+                events.ended(this, reported);
             }
             LeadershipTerm last = leaving;
             drained.whenComplete((ignored, failure) -> serial.run(() -> release(last, left)));
@@ -223,76 +218,81 @@ public final class LeaderElection {
             leaving = null;
             released = last.release();
         }
-        released.whenComplete((done, never) -> left.complete(null)); // also one that an earlier stop began
+        released.whenComplete((done, never) -> left.complete(null)); // possibly from an earlier stop
     }
 
-    /** Ends what is under way and begins what the mode asks for. */
+    /** Ends the campaign and starts the one that the mode requires. */
     private void restart() {
         campaign.end();
+        backOff.cancel();
         if (term != null) {
             return;
         }
         switch (mode) {
             case COMPETING -> campaign.compete();
-            case OBSERVING -> campaign.lookOn();
+            case OBSERVING -> campaign.observe();
             case STOPPED -> {}
         }
     }
 
     private void elected(Optional<HeldLease> won) {
         if (won.isPresent()) {
-            LeadershipTerm next = new LeadershipTerm(cluster, won.get());
-            begun = next;
-            next.begin(serial, this::lead, this::ended);
-        } else if (!campaign.isUnderWay()) {
-            restart();
+            begun = new LeadershipTerm(timers, options, serial, won.get(), this::ended);
+            begun.begin(this::lead);
+        } else {
+            restartLater();
         }
+    }
+
+    private void restartLater() {
+        long pause = options.retryDelay().toNanos()
+                + timers.jitter(options.retryJitter().toNanos());
+        backOff.set(pause, this::restart);
     }
 
     private void lead(LeadershipTerm won) {
-        if (mode != Mode.COMPETING || campaign.isUnderWay()) {
+        if (mode != Mode.COMPETING || campaign.isRunning()) {
             won.release();
             return;
         }
-        latest = won; // first: who sees that we lead asks for its token
+        latest = won; // set first, because a thread that sees the term asks for its token
         term = won;
         knownLeader.clear();
-        events.gained();
+        events.gained(this);
         LOG.info("Leader of '{}', {} ms left, {}", namespace, won.remaining().toMillis(), won.describe());
     }
 
-    /** A step threw. It may have been the one that begins a term, watches it, or competes: the member starts anew. */
+    /** Starts over after a step threw, because the term or the campaign may be half set up. */
     private void recover() {
-        campaign.laterAnyway();
-        if (begun != null && begun != leaving) { // a term whose work drains is looked after by its stop
+        backOff.set(options.retryDelay().toNanos(), this::restart); // no jitter: that may be what threw
+        if (begun != null && begun != leaving) { // stop() takes care of a draining term
             begun.end(Losses.of(Loss.Reason.EXPIRED, "a step of the engine failed"));
         }
     }
 
-    /** The term is over although nobody asked for it. */
+    /** Handles the involuntary end of a term. */
     private void ended(LeadershipTerm over, Loss loss) {
         if (leaving == over) {
             leaving = null;
-            if (loss.reason() != Loss.Reason.RELEASED) { // as an engine does with all it holds when it is closed
+            if (loss.reason() != Loss.Reason.RELEASED) { // a closing engine releases all leases
                 LOG.warn("Leadership of '{}' lost while its work drained: {}", namespace, loss);
             }
         } else if (term == over) {
             term = null;
             LOG.info("Not leader of '{}' any more: {}", namespace, loss);
-            events.lost(loss);
-            campaign.later();
-        } else if (term == null && !campaign.isUnderWay()) {
-            campaign.later(); // lost before it was announced
+            events.ended(this, loss);
+            restartLater();
+        } else if (term == null && !campaign.isRunning()) {
+            restartLater(); // lost before it was announced
         }
     }
 
-    /** What an attempt said about the others. */
     private void observed(AttemptResult result) {
         if (result.lease() == null) {
             serial.run(() -> {
                 if (mode != Mode.STOPPED && term == null) {
-                    knownLeader.learn(result.votes());
-                    events.leaderIs(knownLeader.get());
+                    knownLeader.learn(result);
+                    events.leaderIs(this, knownLeader.get());
                 }
             });
         }

@@ -10,65 +10,63 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * One hold on one or more resources, until its deadline and no longer.
+ * An exclusive hold on one or more resources until a deadline.
  *
- * <p>A lease belongs to no thread: whoever has the object may extend or release it, on any thread. Whether it is valid is
- * judged by the clock at the call, so the answer is right even if the process was paused a moment ago. Once lost or
- * released a lease stays so; a new hold is a new lease with a new fencing token. Safe for use by several threads.
+ * <p>Any thread may extend or release a lease. Validity is checked against the clock at each call, so the answer is
+ * right even after a pause of the process. A lost or released lease never becomes valid again. Thread-safe.
  *
- * <p>No lease protects against a pause <em>between</em> the check and the effect. What can check a number should be given
- * the {@link #fencingToken()}.
+ * <p>No lease protects against a pause <em>between</em> the check and the effect. Pass the {@link #fencingToken()} to
+ * every system that can check it.
  */
 public interface Lease extends AutoCloseable {
 
-    /** The names of what is held, sorted. */
+    /** Returns the sorted names of the resources. */
     List<String> resources();
 
     /**
-     * The fencing token of the only resource: greater than that of every earlier holder, fixed for the life of the lease.
+     * Returns the fencing token of the only resource. It is higher than that of every earlier holder and never changes.
      *
-     * @throws IllegalStateException if there are several resources, or the engine runs without fencing
+     * @throws IllegalStateException if the lease has several resources or fencing is off
      */
     long fencingToken();
 
     /**
-     * The fencing token of one of the resources.
+     * Returns the fencing token of one of the resources.
      *
-     * @throws IllegalArgumentException if the lease does not hold a resource of this name
-     * @throws IllegalStateException if the engine runs without fencing
+     * @throws IllegalArgumentException if the lease does not hold this resource
+     * @throws IllegalStateException if fencing is off
      */
     long fencingToken(String resource);
 
-    /** Whether the lease is held and its deadline has not passed, judged now. */
+    /** Returns whether the lease is held and its deadline has not passed. */
     boolean isValid();
 
-    /** How long the lease can still be trusted; zero if it is not valid. */
+    /** Returns the time until the deadline; zero if the lease is not valid. */
     Duration remaining();
 
-    /** Why and how the lease ended; empty while it is valid. */
+    /** Returns why the lease ended; empty while it is valid. */
     Optional<Loss> loss();
 
     /**
-     * Asks the nodes whether they still keep the lease, in one round trip, and changes nothing there: it is not extended. For the
-     * moment before something that cannot be undone, as it finds out what no clock of this process can: that a whole machine
-     * stood still, its clocks included, or that nodes lost their memory.
+     * Asks the nodes in one round trip whether they still keep the lease, without extending it. Call it before an
+     * irreversible step. It detects what the local clock cannot: a frozen machine, or nodes that lost their data.
      *
-     * <p>If so many nodes no longer keep it that no quorum is left, no extension could succeed any more: the lease is lost from
-     * then on, as it would be at its next extension. If too few answered to know, nothing changes. What is found is never thrown.
+     * <p>If no quorum can have the keys any more, the lease ends. If too few nodes answer, nothing changes. Neither case
+     * throws.
      */
     Verification verify();
 
-    /** {@link #verify()} without waiting. The stage does not fail. */
+    /** Asynchronous {@link #verify()}. The stage does not fail. */
     CompletionStage<Verification> verifyAsync();
 
     /**
-     * Does the work, on this thread, if the lease will be valid for so long yet, as far as the clock tells. Give it the time the
-     * work takes at most, its own time-outs included: nothing interrupts work that takes longer.
+     * Runs the work on this thread if the lease has at least {@code minRemaining} left. Pass the longest time that the
+     * work can take, including its timeouts: nothing interrupts it.
      *
-     * @return what the work returned
-     * @throws LeaseLostException if it is no longer held: the work was not begun
-     * @throws ValidityTooShortException if less is left: the work was not begun
-     * @throws Exception what the work threw
+     * @return the result of the work
+     * @throws LeaseLostException if the lease has ended; the work has not started
+     * @throws ValidityTooShortException if less time is left; the work has not started
+     * @throws Exception if the work throws
      */
     default <T> T runIfValid(Duration minRemaining, Callable<T> work) throws Exception {
         OptionRules.atLeast("minRemaining", minRemaining, Duration.ZERO);
@@ -81,65 +79,65 @@ public interface Lease extends AutoCloseable {
     }
 
     /**
-     * Sets the time to live to {@code ttl} from now. A shorter one moves the deadline of this lease at once, whatever the nodes
-     * answer. The nodes never shorten what they keep, as an extension that arrives late must not cut a later one: to others the
-     * lock stays taken until it is released, or until the time is over that was asked for before. To free it earlier, release it.
+     * Sets the time to live to {@code ttl} from now. A shorter ttl moves the deadline at once, whatever the nodes answer.
+     * Nodes never shorten a key, because a late command must not undo a newer extension. So the lock stays taken for
+     * others until you release it or the former time is over.
      *
-     * @return what remains of the lease
-     * @throws LeaseLostException if it is no longer held
-     * @throws QuorumUnreachableException if too few nodes answered: the old deadline still holds
+     * @return the remaining time
+     * @throws LeaseLostException if the lease has ended
+     * @throws QuorumUnreachableException if too few nodes answered; the lease is not prolonged
      * @throws IllegalArgumentException if {@code ttl} is out of range
      */
     Duration extend(Duration ttl);
 
-    /** {@link #extend(Duration)} without waiting. The stage fails with the same exceptions. */
+    /** Asynchronous {@link #extend(Duration)}. The stage fails with the same exceptions. */
     CompletionStage<Duration> extendAsync(Duration ttl);
 
-    /** Adds to what remains: sends one absolute time to live, remaining plus {@code added}, to all nodes. */
+    /** Calls {@link #extend(Duration)} with the remaining time plus {@code added}. */
     Duration extendBy(Duration added);
 
-    /** {@link #extendBy(Duration)} without waiting. */
+    /** Asynchronous {@link #extendBy(Duration)}. */
     CompletionStage<Duration> extendByAsync(Duration added);
 
     /**
-     * Passes the lease on to another process (S-O): extends it a last time, to {@code ttl}, and ends it here. Who gets the string
-     * within that time can {@link Redlock#adopt} it, once, and holds then with a higher fencing token and without anybody else in
-     * between. The string is as secret as the lease; any header can carry it. If nobody adopts it, the lock is free once {@code ttl}
-     * is over, and not before the time that was asked for earlier.
+     * Hands the lease over to another process (S-O): extends it to {@code ttl} and ends it here. Within that time one
+     * process can {@link Redlock#adopt} it, and nobody can acquire it in between. Otherwise the lock is free when both
+     * {@code ttl} and any longer time requested before are over.
      *
-     * @throws LeaseLostException if it is no longer held
-     * @throws QuorumUnreachableException if too few nodes answered: it is still held here
+     * @return a string that fits any message header; keep it secret, because it gives control of the lease
+     * @throws LeaseLostException if the lease has ended
+     * @throws QuorumUnreachableException if too few nodes answered; this process still holds the lease
      * @throws IllegalArgumentException if {@code ttl} is out of range
      */
     String handover(Duration ttl);
 
-    /** {@link #handover} without waiting. The stage fails with the same exceptions. */
+    /** Asynchronous {@link #handover}. The stage fails with the same exceptions. */
     CompletionStage<String> handoverAsync(Duration ttl);
 
     /**
-     * Gives the resources back on all nodes, those that fell silent included. May be repeated, for instance after it failed.
+     * Releases the resources on all nodes, including silent ones. You may call it again, for example after a failure.
      *
-     * @return what was found
-     * @throws QuorumUnreachableException if too few nodes answered; the keys expire by themselves
+     * @return the state in which the release found the lease
+     * @throws QuorumUnreachableException if too few nodes answered; the keys will expire
      */
     Release release();
 
-    /** {@link #release()} without waiting. */
+    /** Asynchronous {@link #release()}. */
     CompletionStage<Release> releaseAsync();
 
-    /** {@link #releaseAsync()} whose stage is completed on this executor, instead of on the engine's threads for callbacks. */
+    /** Like {@link #releaseAsync()}, but completes the stage on the given executor. */
     CompletionStage<Release> releaseAsync(Executor on);
 
     /**
-     * Gives the lease up without telling the nodes: it is neither extended nor released, its keys expire by themselves. For
-     * work that may go on when its process stops, and that nobody else should begin meanwhile.
+     * Ends the lease and leaves its keys to expire. Use it when work may still be running that nobody else should start
+     * yet.
      */
     void abandon();
 
-    /** Tells the listener once when the lease is lost; at once if it is already. Not told of a release. */
+    /** Calls the listener once when the lease is lost, or now if it is lost already. A release is not a loss. */
     void addListener(LeaseListener listener);
 
-    /** Releases; what goes wrong is logged, so that it does not hide an exception of the guarded work. */
+    /** Releases the lease. It logs a failure instead of throwing, so that it hides no exception of your work. */
     @Override
     void close();
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** Is told that a lease was lost; never on a node's or timer's thread. */
+/** Receives the loss of a lease on the callback executor. */
 @FunctionalInterface
 public interface LeaseListener {
 
-    /** The lease is not valid any more, for this reason. What throws here is logged. */
+    /** The lease has been lost. The engine logs any exception from this method. */
     void lost(Lease lease, Loss loss);
 }

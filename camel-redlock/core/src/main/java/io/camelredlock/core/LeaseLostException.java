@@ -3,20 +3,20 @@ package io.camelredlock.core;
 
 import java.util.List;
 
-/** The lease is not held any more. */
+/** Thrown when a lease is no longer held. */
 public final class LeaseLostException extends RedlockException {
 
     private static final long serialVersionUID = 1L;
 
     private final transient Loss loss;
 
-    /** For the engine, and for tests of code that handles it. */
+    /** Public so that you can test code that handles this exception. */
     public LeaseLostException(List<String> resources, Loss loss) {
         super("lease on " + resources + " is no longer held: " + loss);
         this.loss = loss;
     }
 
-    /** Why. */
+    /** Returns why the lease ended. */
     public Loss loss() {
         return loss;
     }

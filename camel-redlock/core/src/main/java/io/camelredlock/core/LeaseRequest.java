@@ -8,14 +8,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What to acquire and how. Made by {@link Redlock#request}, which fills in the engine's options; immutable.
+ * What to acquire and how. {@link Redlock#request} creates one from the engine's options. Immutable.
  *
- * @param resources the names, sorted and distinct: all of them or none
- * @param ttl how long the nodes keep the grant
- * @param timeout how long to go on trying; zero is exactly one attempt
+ * @param resources the resources, sorted and distinct; the engine acquires all or none
+ * @param ttl how long the nodes keep the keys
+ * @param timeout how long to keep trying; zero means one attempt
  * @param retryCount attempts after the first, or {@link RedlockOptions#UNLIMITED}
- * @param autoExtend whether the lease is extended until it is released
- * @param maxHold after how long automatic extension ends for good, so that a wedged holder does not lock out everybody
+ * @param autoExtend whether the engine extends the lease until it is released
+ * @param maxHold when automatic extension ends, so that a stuck holder does not block others for ever
  */
 public record LeaseRequest(
         List<Resource> resources,
@@ -25,19 +25,18 @@ public record LeaseRequest(
         boolean autoExtend,
         Duration maxHold) {
 
-    /** As long as it takes; longer times count as this. */
+    /** Stands for "no limit". Longer durations are cut to this one. */
     public static final Duration FOREVER = Duration.ofDays(36_500);
 
     public LeaseRequest {
-        // most are for one, and each setting makes a new request
+        // Every setter copies the request, and most requests have one resource.
         resources = resources.size() == 1
                 ? List.copyOf(resources)
                 : resources.stream().sorted().distinct().toList();
         if (resources.isEmpty()) {
             throw new IllegalArgumentException("resources must name at least one resource");
         }
-        ttl = Duration.ofMillis(
-                Validity.finite(ttl).toMillis()); // what a node can keep; the deadline must not count on more
+        ttl = Duration.ofMillis(Validity.finite(ttl).toMillis()); // nodes count in milliseconds
         OptionRules.atLeast("timeout", timeout, Duration.ZERO);
         OptionRules.retryCount(retryCount);
         OptionRules.atLeast("maxHold", maxHold, Duration.ofMillis(1));
@@ -53,27 +52,27 @@ public record LeaseRequest(
         return new LeaseRequest(resources, options.ttl(), options.timeout(), options.retryCount(), false, FOREVER);
     }
 
-    /** With this time to live. */
+    /** Returns a copy with this time to live. */
     public LeaseRequest ttl(Duration value) {
         return new LeaseRequest(resources, value, timeout, retryCount, autoExtend, maxHold);
     }
 
-    /** Trying for so long. */
+    /** Returns a copy with this timeout. */
     public LeaseRequest timeout(Duration value) {
         return new LeaseRequest(resources, ttl, value, retryCount, autoExtend, maxHold);
     }
 
-    /** With so many attempts after the first. */
+    /** Returns a copy with this number of retries. */
     public LeaseRequest retryCount(int value) {
         return new LeaseRequest(resources, ttl, timeout, value, autoExtend, maxHold);
     }
 
-    /** Extended automatically until released, or not. */
+    /** Returns a copy with automatic extension on or off. */
     public LeaseRequest autoExtend(boolean value) {
         return new LeaseRequest(resources, ttl, timeout, retryCount, value, maxHold);
     }
 
-    /** Extended automatically for so long at most. */
+    /** Returns a copy with this limit on automatic extension. */
     public LeaseRequest maxHold(Duration value) {
         return new LeaseRequest(resources, ttl, timeout, retryCount, autoExtend, value);
     }

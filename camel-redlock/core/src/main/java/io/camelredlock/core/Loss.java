@@ -4,11 +4,11 @@ package io.camelredlock.core;
 import java.util.List;
 
 /**
- * Why a lease is not held any more.
+ * Why a lease ended.
  *
- * @param reason the kind
- * @param detail what was seen, in words: which nodes, which answers
- * @param votes the answers of the nodes that said so, in their configured order; none if it was not the nodes that ended it
+ * @param reason the kind of loss
+ * @param detail a description for logs
+ * @param votes the answers that ended the lease, in the configured order; empty if it ended for another reason
  */
 public record Loss(Reason reason, String detail, List<Vote> votes) {
 
@@ -16,15 +16,15 @@ public record Loss(Reason reason, String detail, List<Vote> votes) {
     public enum Reason {
         /** The deadline passed before an extension succeeded. */
         EXPIRED,
-        /** So many nodes have lost the keys or given them to another that no quorum is left. */
+        /** Too many nodes have lost the keys or granted them to another holder. */
         TAKEN_OVER,
-        /** Somebody removed it from so many nodes by {@link Redlock#forceRelease} that no quorum is left. */
+        /** Somebody called {@link Redlock#forceRelease}. */
         FORCE_RELEASED,
-        /** It was released. */
+        /** The holder released or abandoned the lease. */
         RELEASED,
-        /** It was held for as long as it may be ({@code maxHold}). */
+        /** The lease reached {@code maxHold}. */
         HELD_TOO_LONG,
-        /** It was handed over to another process ({@link Lease#handover}). */
+        /** The holder called {@link Lease#handover}. */
         HANDED_OVER,
         /** The engine was closed. */
         CLOSED

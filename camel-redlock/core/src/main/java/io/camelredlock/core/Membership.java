@@ -3,11 +3,13 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.acquire.ReleaseNotifications;
 import io.camelredlock.core.internal.election.MemberTable;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.ListenerCall;
+import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.internal.time.UserCallbacks;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -17,63 +19,77 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArraySet;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Who takes part in the cluster: the members that stand on at least one node that can be reached. Advisory: nothing that must be
- * safe rests on it.
+ * The members of the cluster: the engines that are registered on at least one reachable node. The list is advisory;
+ * safety never depends on it.
  *
- * <p>Who stands does so anew once per ttl, however many elections the engine takes part in, and is gone three times the ttl after
- * it died, or at once after {@link #leave}; the others are told by the nodes. While nobody stands or watches here, no node is
- * asked anything. No method blocks or throws because of Redis. Safe for use by several threads.
+ * <p>A member renews its entry once per ttl. The entry disappears after three times the ttl, or at once on {@link
+ * #leave}. An engine that has neither joined nor watches sends nothing. No method blocks or throws because of Redis.
+ * Thread-safe.
  */
 public final class Membership {
 
     private static final int LIVES = 3;
 
-    private final Cluster cluster;
+    private final NodeGroup nodes;
+    private final Timers timers;
+    private final RedlockOptions options;
+    private final UserCallbacks callbacks;
+    private final Alarm nextRefresh;
+    private final Alarm earlyRefresh;
+    private final Alarm nextExpiry;
     private final ReleaseNotifications notifications;
     private final InlineSerialExecutor serial = new InlineSerialExecutor(failure -> recover());
     private final MemberTable table;
     private final Set<Runnable> watchers = new CopyOnWriteArraySet<>();
-    private final ReleaseNotifications.Waiter waiter = new Bell();
+    private final ReleaseNotifications.Waiter waiter = new ChangeListener();
 
     private volatile Set<String> present = Set.of();
-    private boolean standing;
+    private boolean joined;
     private boolean closed;
     private boolean listening;
-    private boolean lookingSoon;
-    private long looks;
-    private Scheduler.@Nullable Timer nextLook;
-    private Scheduler.@Nullable Timer nextEnd;
 
-    Membership(Cluster cluster, ReleaseNotifications notifications) {
-        this.cluster = cluster;
+    private long refreshes;
+
+    Membership(
+            NodeGroup nodes,
+            Timers timers,
+            RedlockOptions options,
+            UserCallbacks callbacks,
+            ReleaseNotifications notifications) {
+        this.nodes = nodes;
+        this.timers = timers;
+        this.options = options;
+        this.callbacks = callbacks;
+        this.nextRefresh = new Alarm(timers, serial);
+        this.earlyRefresh = new Alarm(timers, serial);
+        this.nextExpiry = new Alarm(timers, serial);
         this.notifications = notifications;
-        this.table = new MemberTable(cluster.size());
+        this.table = new MemberTable(nodes.size());
     }
 
-    /** Stands among the members from now on, in the background. Idempotent. */
+    /** Registers this engine as a member, in the background. Idempotent. */
     public void join() {
         serial.run(() -> {
-            if (!standing && !closed) {
-                standing = true;
-                look();
+            if (!joined && !closed) {
+                joined = true;
+                refresh();
             }
         });
     }
 
     /**
-     * Stands among them no more.
+     * Removes this engine from the members.
      *
-     * @return completes when the nodes that can be reached know
+     * @return completes when the reachable nodes have removed it
      */
     public CompletionStage<Void> leave() {
         CompletableFuture<Void> left = new CompletableFuture<>();
         serial.run(() -> {
-            if (standing) {
-                standing = false;
-                ask(Duration.ZERO, cluster.options().memberId(), left);
+            if (joined) {
+                joined = false;
+                ask(Duration.ZERO, options.memberId(), left);
                 schedule();
             } else {
                 left.complete(null);
@@ -82,25 +98,25 @@ public final class Membership {
         return left;
     }
 
-    /** The ids of the members as far as is known, sorted; this one too, if it stands. Asks nobody; empty if nobody watches or stands. */
+    /** Returns the sorted ids of the last known members. Empty unless this engine has joined or watches. */
     public Set<String> members() {
         return present;
     }
 
     /**
-     * Looks at the members from now on, and says when they change.
+     * Starts to watch the members.
      *
-     * @param changed called on a thread for the user's code; if it was added before, nothing happens
+     * @param changed runs on the callback executor after each change; adding it twice has no effect
      */
     public void watch(Runnable changed) {
         serial.run(() -> {
             if (!closed && watchers.add(changed)) {
-                look();
+                refresh();
             }
         });
     }
 
-    /** Ends {@link #watch}. */
+    /** Removes a callback of {@link #watch}. */
     public void unwatch(Runnable changed) {
         serial.run(() -> {
             watchers.remove(changed);
@@ -117,16 +133,15 @@ public final class Membership {
     }
 
     private boolean isWanted() {
-        return standing || !watchers.isEmpty();
+        return joined || !watchers.isEmpty();
     }
 
-    /** Stands anew, if it stands, and sees who does. */
-    private void look() {
-        lookingSoon = false;
+    /** Reads the members, and renews our entry if we have joined. */
+    private void refresh() {
         if (isWanted()) {
             ask(
-                    standing ? cluster.options().ttl().multipliedBy(LIVES) : Duration.ZERO,
-                    standing ? cluster.options().memberId() : "",
+                    joined ? options.ttl().multipliedBy(LIVES) : Duration.ZERO,
+                    joined ? options.memberId() : "",
                     new CompletableFuture<>());
         }
         schedule();
@@ -134,26 +149,24 @@ public final class Membership {
 
     private void ask(Duration stay, String who, CompletableFuture<Void> done) {
         Command stand = new Command(Verb.STAND, List.of(), List.of(), stay.toMillis(), List.of(), who);
-        Round.begin(cluster, serial, cluster.options().nodeTimeout(), node -> stand, new Look(++looks, done));
+        new Round(nodes, serial, new RefreshRound(++refreshes, done)).ask(node -> stand);
     }
 
-    /** The next look is due after one ttl, or never if nobody wants it. */
     private void schedule() {
-        if (nextLook != null) {
-            nextLook.cancel();
-            nextLook = null;
-        }
+        nextRefresh.cancel();
         if (isWanted()) {
-            nextLook = cluster.afterNanos(cluster.aligned(cluster.options().ttl()), () -> serial.run(this::look));
+            nextRefresh.set(
+                    timers.aligned(
+                            options.ttl().toNanos(), options.extendPeriod().toNanos() / 10),
+                    this::refresh);
         }
         listen(isWanted());
         update();
     }
 
-    /** A step threw, which may have been to schedule the next look. */
+    /** The step that threw may have been the one to schedule the next refresh. */
     private void recover() {
-        lookingSoon = false;
-        cluster.after(cluster.options().ttl(), () -> serial.run(this::look));
+        nextRefresh.set(options.ttl().toNanos(), this::refresh);
     }
 
     private void listen(boolean wanted) {
@@ -165,63 +178,54 @@ public final class Membership {
         listening = wanted;
     }
 
-    /** All nodes tell the same, and many members may be told at once. */
-    private void lookSoon() {
-        if (isWanted() && !lookingSoon) {
-            lookingSoon = true;
-            long pause = cluster.randomNanos(cluster.options().nodeTimeout().toNanos());
-            cluster.afterNanos(pause, () -> serial.run(this::look));
+    /** Pauses first, because every node notifies every member of the same change. */
+    private void refreshSoon() {
+        if (isWanted() && !earlyRefresh.isSet()) {
+            earlyRefresh.set(timers.jitter(options.nodeTimeout().toNanos()), this::refresh);
         }
     }
 
     private void update() {
-        long now = cluster.now();
+        long now = timers.now();
         SortedSet<String> members = isWanted() ? table.at(now) : new TreeSet<>();
-        members.remove(cluster.options().memberId());
-        if (standing) {
-            members.add(cluster.options().memberId());
+        members.remove(options.memberId());
+        if (joined) {
+            members.add(options.memberId());
         }
         if (!members.equals(present)) {
             present = Collections.unmodifiableSortedSet(members);
-            watchers.forEach(watcher -> ListenerCall.make(cluster, "the members", watcher));
+            watchers.forEach(watcher -> callbacks.newQueue("the members").add(watcher));
         }
-        if (nextEnd != null) {
-            nextEnd.cancel();
-            nextEnd = null;
-        }
+        nextExpiry.cancel();
         long left = table.nanosToNextEnd(now);
         if (isWanted() && left < Long.MAX_VALUE) {
-            nextEnd = cluster.afterNanos(left, () -> serial.run(this::update));
+            nextExpiry.set(left, this::update);
         }
     }
 
-    /** One question to all nodes. */
-    private final class Look implements Round.Course {
+    private final class RefreshRound implements Round.Course {
 
         private final long number;
         private final CompletableFuture<Void> done;
 
-        Look(long number, CompletableFuture<Void> done) {
+        RefreshRound(long number, CompletableFuture<Void> done) {
             this.number = number;
             this.done = done;
         }
 
         @Override
         public boolean isDecided(Votes votes) {
-            return false; // each node's word counts
+            return false; // every answer counts
         }
 
         @Override
         public Vote judged(int node, Vote vote) {
             if (vote.kind() == Vote.Kind.GRANTED) {
-                table.answered(node, number, vote.answer().members(), cluster.now());
+                table.answered(node, number, vote.answer().members(), timers.now());
                 update();
             }
             return vote;
         }
-
-        @Override
-        public void decided(Votes votes) {}
 
         @Override
         public void settled(Votes votes) {
@@ -231,22 +235,21 @@ public final class Membership {
         }
     }
 
-    /** What the nodes tell. */
-    private final class Bell implements ReleaseNotifications.Waiter {
+    private final class ChangeListener implements ReleaseNotifications.Waiter {
 
         @Override
-        public void woken(int node) {
-            serial.run(Membership.this::lookSoon);
+        public void released(int node, int waiters) {
+            serial.run(Membership.this::refreshSoon);
         }
 
         @Override
         public void available() {
-            serial.run(Membership.this::lookSoon);
+            serial.run(Membership.this::refreshSoon);
         }
 
         @Override
         public void watching(int node) {
-            serial.run(Membership.this::lookSoon);
+            serial.run(Membership.this::refreshSoon);
         }
     }
 }

@@ -2,25 +2,24 @@
 package io.camelredlock.core;
 
 /**
- * Is told what an engine does, for figures. Every method does nothing unless it is overridden; an engine with {@link #NONE}
- * reads no clock and makes no object for it.
+ * Receives the measurements of an engine. Override the methods that you need.
  *
- * <p>Called on the engine's own threads, several at a time: implementations are safe for that, take no longer than adding to a
- * counter, and never block. What they throw is logged once and changes nothing. How many leases, waiters and elections there are
- * is not told but asked: {@link Redlock#leases()}, {@link Redlock#waiters()}, {@link LeaderElection#isLeader()}.
+ * <p>The engine calls them concurrently on its own threads, so they must be thread-safe and fast. It logs the first
+ * exception and ignores the rest. For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()} and {@link
+ * LeaderElection#isLeader()}.
  */
 public interface Metrics {
 
-    /** Nobody wants to know. */
+    /** Turns measuring off, at no cost. */
     Metrics NONE = new Metrics() {};
 
-    /** What the votes of a round amount to. */
+    /** The result of a round. */
     enum Result {
         /** A quorum granted. */
         GRANTED,
-        /** So many nodes refused that no quorum could grant, or those asked were fewer than a quorum. */
+        /** Too many nodes refused, or the engine asked fewer than a quorum. */
         REFUSED,
-        /** So many nodes failed, were silent or must not vote that no quorum could be known. */
+        /** Too many nodes failed, were silent or were ineligible. */
         NO_QUORUM
     }
 
@@ -32,7 +31,7 @@ public interface Metrics {
     default void round(Verb verb, Result result, long nanos) {}
 
     /**
-     * A vote is in, or overdue.
+     * A vote has arrived or timed out.
      *
      * @param node the name of the node
      * @param nanos from the first message of the round to the vote
@@ -40,13 +39,13 @@ public interface Metrics {
     default void vote(String node, Vote.Kind kind, long nanos) {}
 
     /**
-     * A wait of a new holder for an earlier one is over (S-T5).
+     * A takeover wait has ended (S-T5).
      *
-     * @param held whether it holds now; otherwise it gave up, or lost what had been granted
+     * @param held true if the caller got the lease; false if it gave up or lost the keys
      * @param nanos from the grant to the end of the wait
      */
     default void takeoverWait(boolean held, long nanos) {}
 
-    /** A lease, that of a leadership too, ended without a release. */
+    /** A lease or leadership was lost. */
     default void lost(Loss.Reason reason) {}
 }

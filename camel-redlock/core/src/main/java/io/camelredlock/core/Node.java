@@ -4,58 +4,53 @@ package io.camelredlock.core;
 import java.util.Optional;
 
 /**
- * One independent Redis master, as the engine sees it: commands go in, answers come out.
- *
- * <p>An implementation keeps these promises, which the safety of the engine rests on:
+ * The engine's connection to one independent Redis master. Safety depends on these promises of an implementation:
  *
  * <ul>
- *   <li>Commands are executed in the order of submission (S-C1), each at most once: nothing is sent again after a
- *       reconnect, but for releases (S-C3).
- *   <li>No method blocks, and none calls back on the caller's thread; the callbacks of one node never overlap.
- *   <li>Nothing is thrown for a node that is down, at start or later: it connects in the background, for ever.
- *   <li>A release that could not be delivered is remembered for its ttl and goes out first after a reconnect.
+ * <li>It executes commands in order (S-C1) and at most once. After a reconnect it resends only releases (S-C3).
+ * <li>It is thread-safe, never blocks, and never calls back on the caller's thread. Its callbacks never overlap.
+ * <li>It throws nothing while the server is down, and keeps reconnecting in the background.
+ * <li>It keeps an undelivered release for its ttl and sends it first after a reconnect.
  * </ul>
- *
- * Safe for use by several threads.
  */
 public interface Node extends AutoCloseable {
 
-    /** The address, for people: {@code host:port}, without credentials. */
+    /** Returns the address for logs and reports: {@code host:port}, without credentials. */
     String name();
 
     /**
-     * Refuses a resource that can have no key of its own, before anything is sent.
+     * Checks that the resource can have a key of its own. It sends nothing.
      *
-     * @throws IllegalArgumentException says which rule the name breaks
+     * @throws IllegalArgumentException with the rule that the name breaks
      */
     default void check(Resource resource) {}
 
-    /** Begins to connect in the background; called once, before anything else but {@link #name()}. */
+    /** Starts to connect in the background. The engine calls it once, before any method except {@link #name()}. */
     void start(NodeListener listener);
 
     /**
-     * Takes a command.
+     * Submits a command.
      *
-     * @return empty if it was taken: the call is answered later, or never if the node falls silent; otherwise the answer
-     *     at once ("not connected", "stalled", not eligible), and the call is not answered again
+     * @return empty if the node accepted the call and answers it later, unless the server falls silent; otherwise the
+     *     final answer, such as "not connected"
      */
     Optional<Answer> submit(Call call);
 
-    /** Wants {@link NodeListener#released} for a resource, until {@link #unwatch}. Idempotent. */
+    /** Subscribes to the releases of a resource. Idempotent. */
     void watch(Resource resource);
 
-    /** Ends {@link #watch}. */
+    /** Ends the subscription of {@link #watch}. */
     void unwatch(Resource resource);
 
-    /** What is known of the node now, for people: {@code ok}, or why it does not vote. */
+    /** Returns {@code ok}, or why the node does not vote. */
     String condition();
 
-    /** What an operator should see to although the node votes; empty if nothing. */
+    /** Returns a warning for operators about a node that still votes, or an empty string. */
     default String remark() {
         return "";
     }
 
-    /** Delivers what is already taken if that is quick, then disconnects. Idempotent; bounded. */
+    /** Sends the accepted commands if it can do so quickly, and disconnects in bounded time. Idempotent. */
     @Override
     void close();
 }

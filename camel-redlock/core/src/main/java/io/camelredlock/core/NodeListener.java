@@ -1,21 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** What a node tells unasked. Called on the node's threads; must return at once. */
+/** Receives the notifications of a node, on the node's threads. Its methods must return at once. */
 public interface NodeListener {
 
-    /** The node is connected and votes (again): who failed for lack of it may try now. */
+    /** The node has connected or recovered, and votes. */
     void available(Node node);
 
     /** Somebody released the resource on this node. */
     void released(Node node, Resource resource);
 
-    /** Releases of the resource will be told from now on; those just before may have been missed. */
+    /** Somebody released the resource, and the node has notified this many engines, including ours. */
+    default void released(Node node, Resource resource, int waiters) {
+        released(node, resource);
+    }
+
+    /** The node granted a watched resource. This notification is optional; it saves waiters a futile attempt. */
+    default void taken(Node node, Resource resource, Answer.Present grant) {}
+
+    /** The subscription to the resource has started. It may have missed a release just before. */
     void watching(Node node, Resource resource);
 
     /**
-     * What a routine check showed of the node's memory and clock. Told at least every quarter of the longest ttl while no
-     * answer of the node shows it, so that an engine knows its nodes before it needs them.
+     * Reports a routine check of the node's data and clock. An idle node reports one at least every quarter of {@code
+     * maxTtl}, so that the engine can trust its first grant.
      */
     default void observed(Node node, Evidence evidence) {}
 }

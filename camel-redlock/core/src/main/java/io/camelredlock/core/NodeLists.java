@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The nodes of an engine, and those its cluster is leaving behind (S-N3). Immutable.
+ * The nodes of an engine, and the previous nodes while the list changes (S-N3). Immutable.
  *
- * @param nodes the configured list; at least one
- * @param previous the list that other members may still have, empty if the list does not change; a node in both is the same object
+ * @param nodes the configured list; at least one node
+ * @param previous the list that other members may still use, or empty; a node in both lists is the same object
  */
 public record NodeLists(List<Node> nodes, List<Node> previous) {
 
@@ -21,12 +21,12 @@ public record NodeLists(List<Node> nodes, List<Node> previous) {
         }
     }
 
-    /** One list, which does not change. */
+    /** Creates a list that is not changing. */
     public static NodeLists of(List<? extends Node> nodes) {
         return new NodeLists(List.copyOf(nodes), List.of());
     }
 
-    /** Each node once, those of the configured list first. */
+    /** Returns each node once, the configured ones first. */
     public List<Node> all() {
         Set<Node> all = new LinkedHashSet<>(nodes);
         all.addAll(previous);

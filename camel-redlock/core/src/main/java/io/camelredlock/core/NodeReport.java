@@ -4,18 +4,17 @@ package io.camelredlock.core;
 import java.time.Duration;
 
 /**
- * What is known of one node now, for people. Immutable.
+ * The state of one node, for operators. Immutable.
  *
  * @param name the address
- * @param condition {@code ok} if it votes, else why not
- * @param doubt why its grants are no evidence at present that nobody else can hold, so that a new holder may have to wait;
- *     empty if they are, and always with {@link Takeover#CLASSIC}
- * @param doubtfulFor how long that lasts if nothing else happens; zero if it is over, or will not pass by itself
- * @param remark what an operator should see to although it votes, as that its clients differ in an option; empty if nothing
+ * @param condition {@code ok}, or why the node does not vote
+ * @param doubt why its grants may cause a takeover wait; empty if they do not, and with {@link Takeover#CLASSIC}
+ * @param doubtfulFor how long the doubt lasts; zero if there is none or it does not pass by itself
+ * @param remark a warning that does not affect the vote, such as clients with different options; or empty
  */
 public record NodeReport(String name, String condition, String doubt, Duration doubtfulFor, String remark) {
 
-    /** Whether it votes, and its grants are good evidence. */
+    /** Returns whether the node votes and its grants cause no takeover wait. */
     public boolean isWell() {
         return condition.equals("ok") && doubt.isEmpty();
     }

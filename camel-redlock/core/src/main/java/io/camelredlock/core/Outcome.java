@@ -3,7 +3,7 @@ package io.camelredlock.core;
 
 /** How a node answered a command. */
 public enum Outcome {
-    /** The resources are now this token's. */
+    /** The token now owns the resources. */
     GRANTED,
     /** Somebody else holds at least one of them. */
     HELD,
@@ -13,6 +13,6 @@ public enum Outcome {
     LOST,
     /** The node must not vote: a replica, another cluster, the same server twice, a counter out of range. */
     INELIGIBLE,
-    /** The node could not be asked or could not do it: not connected, stalled, an error reply. */
+    /** The node is not connected, has stalled, or replied with an error. */
     FAILED
 }

@@ -2,20 +2,25 @@
 package io.camelredlock.core;
 
 import io.camelredlock.core.internal.acquire.AcquireLoop;
-import io.camelredlock.core.internal.acquire.AdoptRound;
 import io.camelredlock.core.internal.acquire.ForceReleaseRound;
 import io.camelredlock.core.internal.acquire.InspectRound;
 import io.camelredlock.core.internal.acquire.LockRegistry;
 import io.camelredlock.core.internal.acquire.ThreadHolds;
 import io.camelredlock.core.internal.acquire.ThreadLock;
+import io.camelredlock.core.internal.election.ElectionEvents;
 import io.camelredlock.core.internal.election.Shutdown;
 import io.camelredlock.core.internal.lease.Handover;
-import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LeaseSignal;
+import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.Waiting;
+import io.camelredlock.core.internal.round.MemberId;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.internal.time.UserCallbacks;
+import io.camelredlock.core.internal.time.Waiting;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,49 +32,54 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.UnaryOperator;
 
 /**
- * The engine: locks and leader elections over N independent Redis masters by the Redlock algorithm.
+ * The engine: locks and leader elections on independent Redis masters, by the Redlock algorithm.
  *
- * <p>An answer has one of three shapes: a lease; empty, when somebody else holds; an exception, when that cannot be known
- * ({@link QuorumUnreachableException}). Nodes that are down, at the start too, are no error: the engine connects in the
- * background and lets them take part when they come. Safe for use by several threads; one per set of nodes and process is
- * enough.
+ * <p>An acquisition returns a lease, or empty if somebody else holds the lock, or throws {@link
+ * QuorumUnreachableException} if that is unknown. The engine connects in the background, so nodes may be down at any
+ * time. It is thread-safe; a process needs one engine per set of nodes.
  */
 public final class Redlock implements AutoCloseable {
 
-    private static final String DONE_WITHOUT_RESULT =
-            "the work was done and returned null: let it return something, to be told from work that was not begun";
-
-    private final Cluster cluster;
+    private final RedlockOptions options;
+    private final Runnable whenClosed;
+    private final Timers timers;
+    private final UserCallbacks callbacks;
+    private final NodeTrust trust;
+    private final NodeGroup group;
+    private final Leases leases;
     private final LockRegistry registry;
     private final Membership membership;
     private final ThreadHolds threadHolds;
     private final Shutdown shutdown;
 
-    /**
-     * An engine on these nodes, which it starts now and closes with itself.
-     *
-     * @throws IllegalArgumentException if there are none
-     */
+    /** Creates an engine on at least one node. The engine starts the nodes now and closes them when it closes. */
     public Redlock(List<? extends Node> nodes, RedlockOptions options, Environment environment) {
         this(NodeLists.of(nodes), options, environment);
     }
 
-    /** The same, on a list of nodes that may be changing. */
+    /** Creates an engine for a cluster whose node list may be changing. */
     public Redlock(NodeLists nodes, RedlockOptions options, Environment environment) {
-        cluster = new Cluster(nodes, options, environment.withRetryingScheduler());
-        registry = new LockRegistry(cluster);
-        threadHolds = new ThreadHolds(cluster);
-        membership = new Membership(cluster, registry.notifications());
-        shutdown = new Shutdown(cluster, registry, membership::close, LeaderElection::close);
-        cluster.nodes().forEach(node -> node.start(registry.notifications()));
+        this.options = MemberId.makeUnique(options);
+        whenClosed = environment.whenClosed();
+        timers = new Timers(environment);
+        callbacks = new UserCallbacks(environment.callbacks(), timers);
+        trust = new NodeTrust(nodes, options(), environment.ticker());
+        group = new NodeGroup(nodes, options(), trust, timers, environment);
+        leases = new Leases(group, trust, timers, callbacks, options());
+        registry = new LockRegistry(group, trust, timers, leases, options());
+        threadHolds = new ThreadHolds(timers, options.extendPeriod());
+        membership = new Membership(group, timers, options(), callbacks, registry.notifications());
+        shutdown = new Shutdown(
+                LeaderElection::close, () -> CompletableFuture.allOf(membership.close(), registry.close()));
+        group.all().forEach(node -> node.start(registry.notifications()));
     }
 
-    /** The options in force. */
+    /** Returns the options, with the unique member id of this engine. */
     public RedlockOptions options() {
-        return cluster.options();
+        return options;
     }
 
-    /** A request for all of these resources or none, with the engine's defaults, not extended automatically. */
+    /** Creates a request for all of these resources or none, with the engine's defaults and no automatic extension. */
     public LeaseRequest request(String... resources) {
         return LeaseRequest.of(options(), resources);
     }
@@ -78,8 +88,8 @@ public final class Redlock implements AutoCloseable {
      * Makes exactly one attempt.
      *
      * @return the lease, or empty if somebody else holds one of the resources
-     * @throws QuorumUnreachableException if too few nodes answered to know
-     * @throws TakeoverPendingException if the last holder may still hold, which one attempt does not wait for
+     * @throws QuorumUnreachableException if too few nodes answered
+     * @throws TakeoverPendingException if a previous holder may still be active
      */
     public Optional<Lease> tryAcquire(String... resources) {
         return tryOnce(request(resources).timeout(Duration.ZERO));
@@ -90,12 +100,12 @@ public final class Redlock implements AutoCloseable {
     }
 
     /**
-     * Tries until the request's time or number of attempts is used up.
+     * Makes attempts until one succeeds or the request's timeout or retries are used up.
      *
-     * @return the lease, or empty if somebody else held one of the resources all the time
-     * @throws QuorumUnreachableException if at the last attempt too few nodes answered to know
-     * @throws TakeoverPendingException if the last holder may still hold for longer than the rest of the time
-     * @throws InterruptedException if interrupted while waiting; no key is left behind
+     * @return the lease, or empty if somebody else still holds one of the resources
+     * @throws QuorumUnreachableException if too few nodes answered the last attempt
+     * @throws TakeoverPendingException if a previous holder may stay active beyond the timeout
+     * @throws InterruptedException if the thread is interrupted; no key is left behind
      */
     public Optional<Lease> acquire(LeaseRequest request) throws InterruptedException {
         AcquireLoop acquisition = registry.acquire(request);
@@ -107,66 +117,60 @@ public final class Redlock implements AutoCloseable {
         }
     }
 
-    /** {@link #acquire} without waiting. Cancelling the future ends the attempts and leaves no key behind. */
+    /** Asynchronous {@link #acquire}. Cancelling the future ends the attempts and leaves no key behind. */
     public CompletableFuture<Optional<Lease>> acquireAsync(LeaseRequest request) {
-        return acquireAsync(request, cluster.environment().callbacks());
+        return acquireAsync(request, callbacks.executor());
     }
 
-    /**
-     * {@link #acquireAsync(LeaseRequest)} for who has threads of their own for what follows: the future is completed on this executor,
-     * instead of on the engine's threads for callbacks, from which most would only pass it on.
-     */
+    /** Like {@link #acquireAsync(LeaseRequest)}, but completes the future on the given executor. */
     public CompletableFuture<Optional<Lease>> acquireAsync(LeaseRequest request, Executor on) {
         AcquireLoop acquisition = registry.acquire(request);
         CompletableFuture<Optional<Lease>> result = acquisition.result().thenApply(lease -> lease.map(held -> held));
-        CompletableFuture<Optional<Lease>> theirs =
-                cluster.delivery().of(result, on, lease -> lease.ifPresent(Lease::releaseAsync));
-        theirs.whenComplete((lease, failure) -> {
+        CompletableFuture<Optional<Lease>> delivered =
+                callbacks.deliver(result, on, lease -> lease.ifPresent(Lease::releaseAsync));
+        delivered.whenComplete((lease, failure) -> {
             if (!result.isDone()) { // cancelled, or timed out by its owner
                 acquisition.abort();
             }
         });
-        return theirs;
+        return delivered;
     }
 
-    /** {@link #adopt(String, UnaryOperator)} for the time to live the lease had, not extended automatically. */
+    /** Adopts a lease with its original ttl and no automatic extension; see {@link #adopt(String, UnaryOperator)}. */
     public Lease adopt(String handover) {
         return adopt(handover, request -> request);
     }
 
     /**
-     * Goes on with a lease that another process handed over (S-O, {@link Lease#handover}). Its fencing tokens are higher than the
-     * giver's.
+     * Adopts a lease from {@link Lease#handover} (S-O). Its fencing tokens are higher than the giver's.
      *
-     * @param as how to hold it: given a request for the resources with the time to live they were acquired for
-     * @throws LeaseLostException if it was adopted already, or not in time; the loss says which
+     * @param as adjusts the request, which has the resources and the original ttl, at most our {@code maxTtl}
+     * @throws LeaseLostException if the lease has expired or somebody else has adopted it
      * @throws QuorumUnreachableException if too few nodes answered
-     * @throws IllegalArgumentException if the string is none of {@link Lease#handover}, or from an engine on other nodes
+     * @throws IllegalArgumentException if the string is damaged or comes from an engine on other nodes
      */
     public Lease adopt(String handover, UnaryOperator<LeaseRequest> as) {
         return Waiting.on(adoption(handover, as));
     }
 
-    /** {@link #adopt(String, UnaryOperator)} without waiting. What is wrong with the string is thrown at once. */
+    /** Asynchronous {@link #adopt(String, UnaryOperator)}. An invalid string throws at once. */
     public CompletableFuture<Lease> adoptAsync(String handover, UnaryOperator<LeaseRequest> as) {
-        CompletableFuture<Lease> result = adoption(handover, as).thenApply(lease -> lease);
-        return cluster.delivery().of(result, cluster.environment().callbacks(), Lease::releaseAsync);
+        return callbacks.deliver(adoption(handover, as), callbacks.executor(), Lease::releaseAsync);
     }
 
-    private CompletableFuture<HeldLease> adoption(String text, UnaryOperator<LeaseRequest> as) {
+    private CompletableFuture<Lease> adoption(String text, UnaryOperator<LeaseRequest> as) {
         Handover handover = Handover.decode(text);
-        LeaseRequest request =
-                as.apply(LeaseRequest.of(options(), handover.names()).ttl(handover.ttl()));
-        check(request);
-        return registry.adopt(AdoptRound.of(cluster, handover, request));
+        Duration ttl = Collections.min(List.of(handover.ttl(), options.shortestMaxTtl()));
+        return registry.adopt(
+                handover, as.apply(LeaseRequest.of(options, handover.names()).ttl(ttl)));
     }
 
     /**
-     * Acquires, runs the work with automatic extension and an abort signal, and releases whatever happens.
+     * Acquires a lease, extends it while the work runs, and always releases it.
      *
-     * @return what the work returned, which must be something, or empty if somebody else held one of the resources all the time
+     * @return the result of the work, which must not be null, or empty if somebody else holds a resource
      * @throws LeaseLostException if the lease was lost before the work returned
-     * @throws Exception what the work threw
+     * @throws Exception if the work throws
      */
     public <T> Optional<T> use(LeaseRequest request, Work<T> work) throws Exception {
         Optional<Lease> acquired = acquire(request.autoExtend(true));
@@ -177,120 +181,111 @@ public final class Redlock implements AutoCloseable {
             AbortSignal signal = new LeaseSignal(lease);
             T result = work.run(lease, signal);
             signal.throwIfAborted();
-            return Optional.of(Objects.requireNonNull(result, DONE_WITHOUT_RESULT));
+            return Optional.of(Objects.requireNonNull(result, "the work was done and returned null: return a value"));
         }
     }
 
     /**
-     * A re-entrant lock for code written against {@link Lock}, owned by the thread that took it and extended automatically.
-     * All views of one resource share their holds. A lock whose thread ended without {@code unlock} expires, with a warning.
+     * Returns a re-entrant {@link Lock} that a thread owns and the engine extends. All views of one resource share their
+     * holds. If a thread ends without {@code unlock}, the engine logs a warning and lets the lock expire.
      */
     public Lock lock(String resource) {
         return new ThreadLock(this, this::tryOnce, resource, threadHolds);
     }
 
-    /** Takes part in the election of a namespace, once it is started. */
+    /** Creates an election for the namespace. Call {@link LeaderElection#start} to compete. */
     public LeaderElection election(String namespace, ElectionListener listener) {
-        cluster.check(Resource.leadership(namespace));
-        return shutdown.include(new LeaderElection(registry, namespace, listener));
+        Resource leadership = Resource.leadership(namespace);
+        group.check(leadership);
+        ElectionEvents events = new ElectionEvents(listener, callbacks.newQueue(leadership));
+        return shutdown.include(new LeaderElection(registry, timers, options, namespace, events));
     }
 
-    /** Who takes part in the cluster, and whether this engine does. */
+    /** Returns the list of the cluster's members, which this engine can join and watch. */
     public Membership membership() {
         return membership;
     }
 
-    /** How many leases are held now, those of leaderships too. */
+    /** Returns the number of held leases, including those of leaders. */
     public int leases() {
-        return registry.leases().size();
+        return leases.count();
     }
 
-    /** How many acquisitions are under way now: callers that wait, and elections that do not lead. */
+    /** Returns the number of running acquisitions, including those of followers. */
     public int waiters() {
         return registry.waiters();
     }
 
-    /** What is known of each node now, in their order: whether it votes, and what its grants are worth as evidence. */
+    /** Returns the state of each node, in the configured order. */
     public List<NodeReport> nodes() {
-        return cluster.report();
+        return trust.histories().report();
     }
 
-    /** Whether enough nodes vote now; of both lists, while they change. */
+    /** Returns whether a quorum of nodes can vote. While the node list changes, both lists need one. */
     public boolean hasQuorum() {
-        return cluster.hasQuorum();
+        return group.quorum().isReachedBy(trust.histories().voting());
     }
 
-    /** What is known of each node now, for people: {@code ok}, or why it does not vote. */
+    /** Returns {@code ok} for each node that votes, and the reason for each that does not. */
     public Map<String, String> nodeConditions() {
-        return cluster.conditions();
+        return trust.histories().conditions();
     }
 
     /**
-     * To be called before the process is frozen in a way that may stop all its clocks, as a checkpoint does (S-L1): whatever is
-     * held, leadership too, is lost now. It is not released, as its work is frozen with it; the keys expire. Until {@link
-     * #afterRestore} nothing is granted that could be trusted. Idempotent.
+     * Call this before a checkpoint or any other freeze that may stop all clocks of the process (S-L1). Every lease and
+     * leadership ends, as does any granted before {@link #afterRestore}. The keys are left to expire. Idempotent.
      */
     public void beforeCheckpoint() {
-        registry.interrupt(Losses.of(Loss.Reason.EXPIRED, "a checkpoint of this process was taken"));
+        leases.suspend(Losses.of(Loss.Reason.EXPIRED, "a checkpoint of this process was taken"));
     }
 
-    /** To be called when the process goes on after {@link #beforeCheckpoint}: elections and attempts go on as well. Idempotent. */
+    /** Call this when the process resumes after {@link #beforeCheckpoint}. Idempotent. */
     public void afterRestore() {
-        registry.resume();
+        leases.resume();
     }
 
     /**
-     * Looks who holds a lock, without an attempt to get it.
+     * Asks the nodes who holds a lock, without trying to acquire it.
      *
-     * @return the holder a quorum names; empty if a quorum answered and names nobody. The stage fails with {@link
-     *     QuorumUnreachableException} if too few nodes answered to know
+     * @return the holder that a quorum names, or empty; fails with {@link QuorumUnreachableException} without a quorum
      */
     public CompletionStage<Optional<Holder>> inspectAsync(String resource) {
         LeaseRequest request = request(resource);
         check(request);
-        return cluster.delivery().of(InspectRound.begin(cluster, request));
+        return callbacks.deliver(InspectRound.run(group, request));
     }
 
-    /**
-     * Refuses what no attempt could make a lease of, as every attempt does; nothing is sent.
-     *
-     * @throws IllegalArgumentException if the nodes can keep no key for a resource, or the ttl is out of range
-     */
+    /** Throws {@link IllegalArgumentException} if a resource name or the ttl is invalid. It sends nothing. */
     public void check(LeaseRequest request) {
-        cluster.check(request);
+        group.check(request);
     }
 
     /**
-     * Removes whatever anybody holds of a resource, for an operator who knows that the holder will not come back (S-R6). Whoever
-     * acquires the resource while this runs is left alone, and the result says so. Whoever acquires it next waits until the removed
-     * holder must know that it holds no more; the holder itself knows at its next extension, which ends its lease with {@link
-     * Loss.Reason#FORCE_RELEASED}.
+     * Removes the holder of a lock or leadership, for an operator who knows that it will not come back (S-R6). A holder
+     * that acquires the resource during this call stays. The removed lease ends with {@link Loss.Reason#FORCE_RELEASED} at
+     * its next extension, and the next holder waits until it must have ended.
      *
-     * <p><strong>With {@link Takeover#CLASSIC} nobody waits</strong>: the removed holder and the next one may hold at once, for as
-     * long as the removed one does not look at the nodes.
+     * <p><strong>With {@link Takeover#CLASSIC} the next holder does not wait</strong>, so both may be active at once.
      *
-     * @param resource a lock or a leadership
-     * @return who was removed, and what each node did
-     * @throws QuorumUnreachableException if too few nodes answered: what the others keep stands in the way until it expires
+     * @return the removed holders and the answer of each node
+     * @throws QuorumUnreachableException if too few nodes answered; the remaining keys block the lock until they expire
      */
     public ForcedRelease forceRelease(Resource resource) {
-        cluster.check(resource);
-        return Waiting.on(ForceReleaseRound.begin(cluster, resource));
+        return Waiting.on(new ForceReleaseRound(group, options, resource).run());
     }
 
-    /** {@link #forceRelease} without waiting. The stage fails with the same exceptions. */
+    /** Asynchronous {@link #forceRelease}. The stage fails with the same exceptions. */
     public CompletionStage<ForcedRelease> forceReleaseAsync(Resource resource) {
-        cluster.check(resource);
-        return cluster.delivery().of(ForceReleaseRound.begin(cluster, resource));
+        return callbacks.deliver(new ForceReleaseRound(group, options, resource).run());
     }
 
-    /** Ends what waits, releases, disconnects; within a few times the time for a vote, also if its threads are gone. Idempotent. */
+    /** Cancels acquisitions, releases all leases and disconnects, within a few node timeouts. Idempotent. */
     @Override
     public void close() {
-        shutdown.run();
+        shutdown.run(group, whenClosed);
     }
 
-    /** {@link #close} without waiting, and without disconnecting. */
+    /** Starts {@link #close}, but neither waits nor disconnects. */
     CompletableFuture<Void> end() {
         return shutdown.begin();
     }

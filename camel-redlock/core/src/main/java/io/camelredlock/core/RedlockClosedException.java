@@ -6,7 +6,7 @@ public final class RedlockClosedException extends RedlockException {
 
     private static final long serialVersionUID = 1L;
 
-    /** For the engine, and for tests of code that handles it. */
+    /** Public so that you can test code that handles this exception. */
     public RedlockClosedException() {
         super("the redlock engine is closed");
     }

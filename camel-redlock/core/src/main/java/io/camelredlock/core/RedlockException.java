@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** The root of what this library throws for reasons outside the caller's control. */
+/** The base class of this library's exceptions for causes outside the caller's control. */
 public abstract class RedlockException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** What a release found on the nodes. */
+/** The state in which a release found the lease. */
 public enum Release {
-    /** The lease was held by a quorum and is gone. */
+    /** The lease was held and is released now. */
     RELEASED,
-    /** It had been released before. */
+    /** An earlier call released the lease. */
     ALREADY_RELEASED,
-    /** It was handed over before: whoever adopts it releases it. The nodes were not asked. */
+    /** The lease was handed over, so its adopter releases it. Nothing was sent. */
     HANDED_OVER,
-    /** It was no longer held: its keys had expired or vanished. A sign of a ttl that is too short. */
+    /** The keys had expired or vanished. The ttl may be too short. */
     EXPIRED,
-    /** It was no longer held: somebody else has the resource now. Theirs was left alone. */
+    /** Somebody else holds the resource now. The release left their keys alone. */
     TAKEN_OVER
 }

@@ -4,30 +4,27 @@ package io.camelredlock.core;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What is locked: a name in one of two disjoint spaces; and what the members stand in, which is nobody's to lock.
+ * The name of a lock, of a leadership, or of the member list. Immutable.
  *
- * <p>Any name that is not blank and takes at most {@value #MAX_BYTES} bytes of UTF-8 is legal. The key that stands for a
- * resource on the nodes is built in one place only, by the node. Immutable.
- *
- * @param space what the name is the name of
- * @param name the name, taken literally
+ * @param space the kind of resource
+ * @param name any text that is not blank and takes at most {@value #MAX_BYTES} bytes of UTF-8
  */
 public record Resource(Space space, String name) implements Comparable<Resource> {
 
     /** The longest legal name, in bytes of UTF-8. */
     public static final int MAX_BYTES = 1024;
 
-    /** The key spaces. A lock and a namespace of the same name have nothing to do with each other. */
+    /** The key spaces. A lock and a namespace with the same name are independent. */
     public enum Space {
-        /** Locks, taken and released by whoever needs them. */
+        /** Locks. */
         LOCK,
         /** Namespaces of leader elections. */
         LEADERSHIP,
-        /** The set of the members of the cluster, the only one of its kind. */
+        /** The member list, which cannot be locked. */
         MEMBERS
     }
 
-    /** What the members of the cluster stand in. */
+    /** The member list of the cluster. */
     public static final Resource MEMBERS = new Resource(Space.MEMBERS, "members");
 
     public Resource {

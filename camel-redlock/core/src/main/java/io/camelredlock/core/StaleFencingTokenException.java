@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** A resource refused a holder because a newer one has been there: the work must end, its lease is over. */
+/** Thrown when a resource has seen a newer holder. The caller's lease has ended and its work must stop. */
 public final class StaleFencingTokenException extends RedlockException {
 
     private static final long serialVersionUID = 1L;
@@ -9,17 +9,17 @@ public final class StaleFencingTokenException extends RedlockException {
     private final long fencingToken;
 
     /**
-     * To be thrown by what checks fencing tokens.
+     * Creates the exception, for code that checks fencing tokens.
      *
-     * @param resource what refused, for people
-     * @param fencingToken the token that came
+     * @param resource the name of the resource, for the message
+     * @param fencingToken the rejected token
      */
     public StaleFencingTokenException(String resource, long fencingToken) {
         super(resource + " refuses fencing token " + fencingToken + ": it has seen a newer holder");
         this.fencingToken = fencingToken;
     }
 
-    /** The token that was refused. */
+    /** Returns the rejected token. */
     public long fencingToken() {
         return fencingToken;
     }

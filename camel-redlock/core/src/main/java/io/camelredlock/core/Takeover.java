@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** What a new holder must know before it begins, or else wait out the longest ttl for (S-T). */
+/** When a new holder must wait for the longest ttl before it starts (S-T). */
 public enum Takeover {
-    /** A quorum of its grants comes from nodes that are known to have kept their memory and their clocks. */
+    /** It waits unless a quorum of its grants comes from nodes that have kept their data and a steady clock. */
     GUARDED,
-    /** Nothing is evidence enough: every change of holder waits. For who trusts neither clocks nor memory of the nodes. */
+    /** It always waits. Use this mode if you trust neither the data nor the clocks of the nodes. */
     STRICT,
-    /** Nothing need be known: textbook Redlock, as safe as the clocks and the memory of the nodes. */
+    /** It never waits. This is textbook Redlock, which is only as safe as the data and clocks of the nodes. */
     CLASSIC
 }

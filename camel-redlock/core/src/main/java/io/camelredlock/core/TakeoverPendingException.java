@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A quorum granted, but the last holder may still believe to hold for longer than the caller would wait: nodes lost their
- * memory or their clocks stepped. What had been granted was given back; trying again after {@link #remaining()} spares
- * the wait, unless {@link Takeover#STRICT} asks for it every time.
+ * Thrown when a quorum granted, but a previous holder may stay active beyond the caller's timeout, for example because
+ * nodes lost their data. The engine has released the keys. An attempt after {@link #remaining()} needs no wait, except
+ * with {@link Takeover#STRICT}.
  */
 public final class TakeoverPendingException extends RedlockException {
 
@@ -16,14 +16,14 @@ public final class TakeoverPendingException extends RedlockException {
     private final Duration remaining;
     private final transient List<Vote> votes;
 
-    /** For the engine, and for tests of code that handles it. */
+    /** Public so that you can test code that handles this exception. */
     public TakeoverPendingException(String message, Duration remaining, List<Vote> votes) {
         super(message);
         this.remaining = remaining;
         this.votes = List.copyOf(votes);
     }
 
-    /** How long the last holder may still believe to hold. */
+    /** Returns how long the previous holder may stay active. */
     public Duration remaining() {
         return remaining;
     }

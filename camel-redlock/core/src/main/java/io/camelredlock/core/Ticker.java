@@ -1,31 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** Where time comes from. Safe for use by several threads. */
+/** The clocks of an engine. Thread-safe. */
 public interface Ticker {
 
     /**
-     * Nanoseconds since some instant, by a clock that never goes back and goes on while the machine is suspended (S-L1).
-     * Compared by difference only. What a deadline is judged by.
+     * Returns nanoseconds since an arbitrary instant, for deadlines. The clock never goes back and keeps running while the
+     * machine is suspended (S-L1). Compare values only by their difference.
      */
     long nanos();
 
     /**
-     * The same clock, read cheaply: now, or an instant before a suspension that {@link #nanos} has not yet noticed. Good
-     * for the start of a round, which may be taken for too early but never for too late, and for pauses.
+     * A cheaper {@link #nanos} that may not have noticed a suspension yet. It suits pauses and round starts, where a time
+     * that is too early is safe.
      */
     default long nanosNotAhead() {
         return nanos();
     }
 
     /**
-     * How much of {@link #nanos} may be a step of the wall clock instead of time that passed; never shrinks. Such a step ends
-     * leases early, which is safe. It must not end a wait for somebody else's lease, so it is taken off there.
+     * Returns how much of {@link #nanos} may come from steps of the wall clock; the value never shrinks. A step may end
+     * our leases early, but must not shorten the wait for another holder's lease.
      */
     default long doubtfulNanos() {
         return 0;
     }
 
-    /** Milliseconds since the epoch by the wall clock: only ever a proposal for fencing tokens, never a measure of time. */
+    /** Returns the wall clock in epoch milliseconds. The engine uses it only to propose fencing tokens. */
     long wallMillis();
 }

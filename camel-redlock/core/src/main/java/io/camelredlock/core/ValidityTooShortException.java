@@ -3,7 +3,7 @@ package io.camelredlock.core;
 
 import java.time.Duration;
 
-/** Too little validity is left for the work, which was not begun. Trying again after an extension may help. */
+/** Thrown when a lease has too little time left for some work. The work has not started; extend and retry. */
 public final class ValidityTooShortException extends RedlockException {
 
     private static final long serialVersionUID = 1L;
@@ -18,24 +18,23 @@ public final class ValidityTooShortException extends RedlockException {
         this.required = required;
     }
 
-    /** The user may ask for more than milliseconds can count. */
+    /** Caps a duration that would overflow in milliseconds. */
     private static long finiteMillis(Duration asked) {
         return (asked.compareTo(LeaseRequest.FOREVER) < 0 ? asked : LeaseRequest.FOREVER).toMillis();
     }
 
-    /** Refuses if nothing is left of it, or less than is required. */
     static void check(String what, Duration remaining, Duration required) {
         if (remaining.isZero() || remaining.compareTo(required) < 0) {
             throw new ValidityTooShortException(what, remaining, required);
         }
     }
 
-    /** What was left; zero if nothing was held. */
+    /** Returns the time that was left; zero if nothing was held. */
     public Duration remaining() {
         return remaining;
     }
 
-    /** What the work needs. */
+    /** Returns the time that the work needs. */
     public Duration required() {
         return required;
     }

@@ -1,44 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** What a node can be asked to do; each is one atomic script (safety rules, section 6). */
+/** The operations of a node. Each is atomic. */
 public enum Verb {
-    /** Take resources that are free: GRANTED with one counter each, or HELD. Repeated with the same token it changes nothing. */
+    /** Takes free resources: GRANTED with one counter each, or HELD. Repeating it with the same token changes nothing. */
     ACQUIRE,
-    /** Prolong what the token owns and raise the counters to at least the given ones: OK with the counters, or LOST. */
+    /** Extends the token's keys and raises the counters to at least the given ones: OK with the counters, or LOST. */
     EXTEND,
-    /** Give a node that lost the keys of a lease them back under a fresh token: OK with the counters, or HELD. */
+    /** Restores the lost keys of a lease under a fresh token: OK with the counters, or HELD. */
     HEAL,
     /**
-     * Prolong what the token owns and mint anew after a wait (S-F6): each counter becomes at least one more than it was, and
-     * at least the proposal. OK with the counters, or LOST.
+     * Extends the token's keys and mints new fencing tokens after a takeover wait (S-F6). Each counter grows by at least
+     * one and to at least the proposal: OK with the counters, or LOST.
      */
     MINT,
     /**
-     * Take over what one of the tokens after the first owns (S-O): the resources become the first token's, each counter at least
-     * one more than it was and at least the proposal. GRANTED with the counters, or LOST.
+     * Transfers to the first token what one of the other tokens owns (S-O). The counters grow as for {@link #MINT}:
+     * GRANTED with the counters, or LOST.
      */
     ADOPT,
-    /** Delete what any of the tokens own and wake the waiters: OK, or LOST. */
+    /** Deletes the keys of any of the tokens and notifies the waiters: OK, or LOST. */
     RELEASE,
-    /** {@link #RELEASE} after an attempt that failed: the same, but wakes nobody, as nothing was held. */
+    /** Like {@link #RELEASE}, but for a failed attempt: it notifies nobody. */
     UNDO,
-    /** Look who holds, without an attempt: HELD, with what tells the grant from others, or OK if free. */
+    /** Reads the holder: HELD with the identifier of the grant, or OK if the resource is free. */
     INSPECT,
-    /** Look whether the token owns the resources, and write nothing: OK, or LOST. */
+    /** Checks that the token owns the resources, and writes nothing: OK, or LOST. */
     VERIFY,
     /**
-     * Delete the given grants, for operators (S-R6), and wake the waiters: OK with whose grant was removed, HELD if only others are
-     * there, or LOST if there is none. What is kept beside it makes the next taker wait.
+     * Deletes the given grants for an operator (S-R6) and notifies the waiters: OK with the removed holder, HELD if there
+     * are only other grants, or LOST if there is none. It leaves a record that makes the next holder wait.
      */
     FORCE,
     /**
-     * Stand among the members of the cluster for the ttl, or no more if that is 0; a blank member only looks. OK with the members.
-     * Concerns no resource, and so no lease.
+     * Registers the member for the ttl, or removes it if the ttl is 0. With a blank member it only reads: OK with the
+     * members.
      */
     STAND;
 
-    /** Whether it gives something back, and so must reach the node even after a reconnect. */
+    /** Returns whether the verb deletes our keys, and so must reach the node even after a reconnect. */
     public boolean isRelease() {
         return this == RELEASE || this == UNDO;
     }

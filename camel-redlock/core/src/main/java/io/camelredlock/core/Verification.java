@@ -4,21 +4,20 @@ package io.camelredlock.core;
 import java.util.List;
 
 /**
- * What the nodes said when they were asked whether they still keep a lease ({@link Lease#verify}). Immutable.
+ * The result of {@link Lease#verify}. Immutable.
  *
- * @param verdict what it amounts to
- * @param votes the answers, in the configured order of the nodes; without those that were not waited for because the others
- *     had decided, and none if the lease was known to be lost before anybody was asked
+ * @param verdict the result
+ * @param votes the answers that decided it, in the configured order; empty if the lease had ended before
  */
 public record Verification(Verdict verdict, List<Vote> votes) {
 
-    /** What the votes amount to. */
+    /** The possible results. */
     public enum Verdict {
-        /** A quorum keeps it, and its deadline has not passed: when they answered nobody else could have it. */
+        /** A quorum keeps the lease, and its deadline has not passed. */
         HELD,
-        /** It is lost: so many nodes do not keep it any more that no quorum is left, or it had ended before. */
+        /** The lease had ended, or too many nodes no longer keep it. */
         LOST,
-        /** Too few nodes answered to know. Nothing has changed: it is held until its deadline, as before. */
+        /** Too few nodes answered. The lease stays valid until its deadline. */
         UNKNOWN
     }
 
@@ -26,7 +25,7 @@ public record Verification(Verdict verdict, List<Vote> votes) {
         votes = List.copyOf(votes);
     }
 
-    /** Whether it is {@link Verdict#HELD}. */
+    /** Returns whether the verdict is {@link Verdict#HELD}. */
     public boolean isHeld() {
         return verdict == Verdict.HELD;
     }

@@ -5,24 +5,24 @@ package io.camelredlock.core;
  * One node's answer in a round.
  *
  * @param node the node's name
- * @param kind what it amounts to
- * @param answer the answer itself; for a vote that did not come, a failed answer that says so
+ * @param kind how the answer counts
+ * @param answer the answer; a failed one if the node did not answer in time
  */
 public record Vote(String node, Kind kind, Answer answer) {
 
-    /** What a vote amounts to. An unanswered one is unknown: never a grant, never a refusal. */
+    /** How a vote counts. A missing answer is neither a grant nor a refusal. */
     public enum Kind {
-        /** For us. */
+        /** The node agreed. */
         GRANTED,
-        /** Somebody else holds. */
+        /** Somebody else holds a resource. */
         HELD,
-        /** Our token owns nothing there. */
+        /** Our token owns nothing on the node. */
         LOST,
         /** The node must not vote. */
         INELIGIBLE,
-        /** The node could not do it. */
+        /** The command failed on the node or on its way there. */
         FAILED,
-        /** No answer within the time for a vote. */
+        /** The node did not answer in time. */
         UNANSWERED
     }
 

@@ -2,18 +2,18 @@
 package io.camelredlock.core;
 
 /**
- * What is done under a lease by {@link Redlock#use}.
+ * The work that {@link Redlock#use} runs under a lease.
  *
- * @param <T> what it returns
+ * @param <T> the type of its result
  */
 @FunctionalInterface
 public interface Work<T> {
 
     /**
-     * Does it.
+     * Runs the work.
      *
-     * @param lease the lease, extended automatically meanwhile
-     * @param signal says when the lease is lost
+     * @param lease the lease, which the engine extends meanwhile
+     * @param signal reports the loss of the lease
      */
     T run(Lease lease, AbortSignal signal) throws Exception;
 }

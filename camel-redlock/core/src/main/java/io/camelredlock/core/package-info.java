@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The Redlock algorithm: what concerns all nodes at once. Decisions are pure, the shell around them is asynchronous, and
- * time, timers and threads come in from outside.
- */
+/** The Redlock engine: locks, leases and leader elections. Start with {@link io.camelredlock.core.Redlock}. */
 @NullMarked
 package io.camelredlock.core;
 

@@ -27,4 +27,7 @@ final class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "org.slf4j..", "org.jspecify..", "io.camelredlock.core..");
+
+    @ArchTest
+    static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.core");
 }

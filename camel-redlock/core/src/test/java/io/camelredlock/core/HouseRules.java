@@ -66,7 +66,7 @@ public final class HouseRules {
     @ArchTest
     static final ArchRule ONLY_THE_TICKER_READS_CLOCKS = noClasses()
             .that()
-            .haveNameNotMatching("io\\.camelredlock\\.core\\.internal\\.time\\.(SystemTicker|BootClock)")
+            .haveNameNotMatching("io\\.camelredlock\\.core\\.internal\\.time\\.(SystemTicker|BootClock.*)")
             .should()
             .accessTargetWhere(readsAClock())
             .allowEmptyShould(true);

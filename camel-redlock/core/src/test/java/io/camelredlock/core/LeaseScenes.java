@@ -112,7 +112,7 @@ final class LeaseScenes {
         threads.give("releases", () -> release(lease));
         return () -> {
             Loss loss = lease.loss().orElseThrow();
-            assertThat(told).isEqualTo(Losses.isByWill(loss) ? List.of() : List.of(loss));
+            assertThat(told).isEqualTo(Losses.isVoluntary(loss) ? List.of() : List.of(loss));
             assertThat(engine.isTaken()).isFalse();
         };
     }

@@ -3,7 +3,7 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
@@ -125,7 +125,7 @@ class NothingBehindReleaseTest {
         public Optional<Answer> submit(Call call) {
             Verb verb = call.command().verb();
             ended |= verb == Verb.RELEASE;
-            if (ended && Cluster.reliesOnKeptGrants(verb) && verb != Verb.VERIFY) {
+            if (ended && NodeTrust.reliesOnKeptGrants(verb) && verb != Verb.VERIFY) {
                 strays.add(verb);
             }
             return link.submit(call);

@@ -166,7 +166,7 @@ class TakeoverTest {
         assertThat(cluster.awaitFailure(contend(b, Duration.ZERO)))
                 .isInstanceOf(QuorumUnreachableException.class)
                 .hasMessageContaining(
-                        "node-1: agreed, but whether it keeps its memory cannot be told: no permission for INFO");
+                        "node-1: agreed, but the engine cannot check that it keeps its data: no permission for INFO");
         cluster.pass(Duration.ofMillis(10));
         assertThat(keys()).isZero();
     }

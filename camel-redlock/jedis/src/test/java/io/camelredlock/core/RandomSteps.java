@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.model.ModelStore;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,7 +87,7 @@ final class RandomSteps {
 
     private Command command(Verb verb, List<Resource> resources, List<Token> tokens) {
         List<Long> numbers = resources.stream().map(each -> number()).toList();
-        boolean isNumbered = Cluster.reliesOnKeptGrants(verb) && verb != Verb.VERIFY;
+        boolean isNumbered = NodeTrust.reliesOnKeptGrants(verb) && verb != Verb.VERIFY;
         return new Command(
                 verb, resources, tokens, ttl(), isNumbered ? numbers : List.of(), "member-" + random.nextInt(3));
     }

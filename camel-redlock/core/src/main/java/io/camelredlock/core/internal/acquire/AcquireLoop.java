@@ -1,144 +1,129 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import io.camelredlock.core.Answer;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Scheduler;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.lease.HeldLease;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.QuorumFailure;
+import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
-import java.time.Duration;
-import java.util.BitSet;
+import io.camelredlock.core.internal.time.Timers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Attempts one after the other until one succeeds, the time or the number of attempts is used up, or it is cancelled.
- * Between attempts it waits for what can change the outcome: a release told by the nodes, the expiry of the present grant,
- * a node that comes back. Safe for use by several threads.
+ * Repeats attempts until one succeeds, the timeout or the retries are used up, or the caller cancels. Between attempts it waits for
+ * a release, an expiry or a node that comes back. Thread-safe.
  */
-public final class AcquireLoop implements ReleaseNotifications.Waiter, LocalWaitQueue.Waiter {
+public final class AcquireLoop implements ReleaseNotifications.Waiter {
 
-    /** Makes one attempt, in the given serial, and says what it came to. */
-    @FunctionalInterface
-    public interface Try {
-        /** May wait until {@code giveUpNanos}; what it returns ends such a wait early. */
-        Runnable begin(InlineSerialExecutor serial, long giveUpNanos, Consumer<AttemptResult> whenDone);
-    }
-
-    private final LockRegistry registry;
-    private final Cluster cluster;
-    private final LeaseRequest request;
-    private final Try oneTry;
-    private final Consumer<AttemptResult> observer;
-    private final InlineSerialExecutor serial = new InlineSerialExecutor(this::fail);
+    private final Timers timers;
+    private final ReleaseNotifications notifications;
     private final RetryPlan plan;
+    private final LeaseRequest request;
+    private final Function<Caller, CompletableFuture<AttemptResult>> attempt;
+    private final InlineSerialExecutor serial = new InlineSerialExecutor(this::fail);
     private final CompletableFuture<Optional<HeldLease>> result = new CompletableFuture<>();
-    private final BitSet woken = new BitSet();
-    private final BitSet watching = new BitSet();
-    private final long start;
-
-    private volatile boolean first;
-    private boolean queues = true;
+    private final Caller caller;
+    private final Alarm retry;
+    private final Alarm timeout;
     private boolean attempting;
-    private boolean registered;
-    private boolean recovered;
+    private boolean subscribed;
     private int attempts;
-    private long dueNanos;
     private @Nullable AttemptResult last;
-    private Runnable giveUpAttempt = () -> {};
-    private Scheduler.@Nullable Timer retryTimer;
-    private Scheduler.@Nullable Timer giveUpTimer;
 
-    /** {@code observer} is shown the votes of every attempt. */
-    public AcquireLoop(LockRegistry registry, LeaseRequest request, Try oneTry, Consumer<AttemptResult> observer) {
-        this.registry = registry;
-        this.cluster = registry.cluster();
+    AcquireLoop(
+            Timers timers,
+            ReleaseNotifications notifications,
+            RetryPlan plan,
+            LeaseRequest request,
+            Function<Caller, CompletableFuture<AttemptResult>> attempt) {
+        this.timers = timers;
+        this.notifications = notifications;
+        this.plan = plan;
         this.request = request;
-        this.oneTry = oneTry;
-        this.observer = observer;
-        this.plan = new RetryPlan(cluster);
-        this.start = cluster.nowNotAhead();
+        this.attempt = attempt;
+        this.caller = new Caller(
+                request, serial, timers.nowNotAhead() + request.timeout().toNanos(), result);
+        this.retry = new Alarm(timers, serial);
+        this.timeout = new Alarm(timers, serial);
     }
 
-    /** Lets it neither wait behind others of this process nor hold them up, as it takes nothing. */
-    public AcquireLoop onlyLooking() {
-        queues = false;
-        return this;
-    }
-
-    /**
-     * The lease, or empty if somebody else holds; fails with {@link QuorumUnreachableException} if that is not known, and with
-     * what a step of the engine threw, if one did.
-     */
+    /** The lease, or empty if somebody else holds it. Fails if that is unknown, or if a step of the engine threw. */
     public CompletableFuture<Optional<HeldLease>> result() {
         return result;
     }
 
-    /** Starts. A single attempt is made at once; who may wait, waits behind those already waiting in this process. */
-    void begin() {
+    void start() {
+        serial.run(this::attempt);
+    }
+
+    /** Starts when the earlier waiters of this engine are done. A single attempt does not queue. */
+    void startIn(LocalWaitQueue queue) {
+        if (isSingle()) {
+            start();
+            return;
+        }
         serial.run(() -> {
-            if (isSingle() || !queues) {
+            // If the time is up, the timer ends the loop. Otherwise a crowd would end each other on one stack.
+            Runnable turn = () -> serial.run(() -> {
+                if (nanosLeft() > 0) {
+                    attempt();
+                }
+            });
+            boolean isFirst = queue.join(request.resources(), turn);
+            result.whenComplete((lease, failure) -> serial.run(() -> queue.leave(request.resources(), turn)));
+            if (isFirst) {
                 attempt();
-                return;
-            }
-            registry.queue().join(request.resources(), this);
-            if (!first) {
-                armGiveUp();
+            } else {
+                watchTimeout();
             }
         });
     }
 
-    /** Ends it without a result, leaving no key. */
+    /** Ends the attempts and leaves no key behind. */
     void cancel() {
-        serial.run(() -> finish(() -> result.completeExceptionally(new RedlockClosedException())));
+        serial.run(() -> finish(null, new RedlockClosedException()));
     }
 
-    /** {@link #cancel}, and if it had just succeeded, gives the lease back. */
+    /** Cancels, and releases the lease if the loop has just won it. */
     public void abort() {
         result.thenAccept(lease -> lease.ifPresent(HeldLease::giveBack));
         cancel();
     }
 
     @Override
-    public void yourTurn() {
-        first = true;
-        serial.run(() -> {
-            if (isOutOfTime()) {
-                armGiveUp(); // the timer ends it: a crowd would end each other on one stack
-            } else {
-                attempt();
-            }
-        });
+    public void released(int node, int waiters) {
+        serial.run(() -> retryWithin(plan.afterRelease(node, waiters)));
     }
 
     @Override
-    public void woken(int node) {
-        serial.run(() -> {
-            woken.set(node);
-            comeForward(isWokenByQuorum() ? plan.pauseAfterWakeUp(lastNanos()) : nodeTimeoutNanos());
-        });
+    public void taken(int node, Answer.Present grant) {
+        // A follower still makes its attempt, because the votes tell it who leads.
+        // With several resources, the releases of one would be confused with the grants of another.
+        if (request.resources().size() == 1 && request.resources().get(0).space() == Resource.Space.LOCK) {
+            serial.run(() -> {
+                long pause = plan.afterTaken(node, grant);
+                if (pause != RetryPlan.UNCHANGED) {
+                    retry.cancel();
+                    retryWithin(pause);
+                }
+            });
+        }
     }
 
     @Override
     public void watching(int node) {
-        serial.run(() -> watching.set(node));
-        woken(node); // a release between the last attempt and now would not have been told
+        serial.run(() -> retryWithin(plan.afterWatching(node)));
     }
 
     @Override
     public void available() {
-        serial.run(() -> {
-            recovered = true;
-            if (last != null && last.isUnknowable(cluster)) {
-                comeForward(plan.pauseAfterWakeUp(lastNanos()));
-            }
-        });
+        serial.run(() -> retryWithin(plan.afterRecovery()));
     }
 
     private void attempt() {
@@ -147,123 +132,82 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter, LocalWait
         }
         attempting = true;
         attempts++;
-        recovered = false;
-        woken.clear();
-        cancel(retryTimer);
-        giveUpAttempt = oneTry.begin(serial, start + request.timeout().toNanos(), this::attempted);
+        plan.attemptStarted();
+        retry.cancel();
+        attempt.apply(caller)
+                .whenComplete((outcome, failure) -> serial.run(() -> {
+                    if (failure == null) {
+                        attempted(outcome);
+                    } else {
+                        fail(failure);
+                    }
+                }));
     }
 
     private void attempted(AttemptResult outcome) {
         attempting = false;
         last = outcome;
-        observer.accept(outcome);
-        HeldLease lease = outcome.lease();
-        if (lease != null) {
-            granted(lease);
-        } else if (outcome.pending() != null || isSingle() || isOutOfAttempts() || isOutOfTime()) {
-            giveUp();
+        if (outcome.lease() != null || result.isDone()) {
+            finish(outcome.lease(), null);
+        } else if (outcome.pending() != null || isSingle() || isOutOfAttempts() || nanosLeft() <= 0) {
+            finish(null, outcome.failure(request));
         } else {
-            waitForNext(outcome);
+            watchTimeout();
+            subscribe();
+            retryWithin(plan.afterAttempt(outcome));
         }
     }
 
-    private void granted(HeldLease lease) {
-        if (result.isDone()) {
-            lease.giveBack(); // cancelled meanwhile
-        } else {
-            finish(() -> result.complete(Optional.of(lease)));
+    private void subscribe() {
+        if (!subscribed) {
+            subscribed = true;
+            request.resources().forEach(resource -> notifications.add(resource, this));
         }
     }
 
-    private void waitForNext(AttemptResult outcome) {
-        if (result.isDone()) {
+    private void retryWithin(long pauseNanos) {
+        if (pauseNanos == RetryPlan.UNCHANGED || attempting || result.isDone()) {
             return;
         }
-        armGiveUp();
-        if (!registered) {
-            registered = true;
-            request.resources().forEach(resource -> registry.notifications().add(resource, this));
-        }
-        boolean changed = isWokenByQuorum() || recovered && outcome.isUnknowable(cluster);
-        schedule(
-                changed
-                        ? plan.pauseAfterWakeUp(outcome.elapsedNanos())
-                        : plan.pauseAfter(outcome, cluster.quorum().isReachedBy(watching)));
-    }
-
-    private void comeForward(long pauseNanos) {
-        boolean waiting = !attempting && last != null && !result.isDone();
-        if (waiting && dueNanos - (cluster.nowNotAhead() + pauseNanos) > 0) {
-            schedule(pauseNanos);
+        if (pauseNanos == 0) {
+            attempt();
+        } else {
+            retry.setIfSooner(pauseNanos, this::attempt);
         }
     }
 
-    private void schedule(long pauseNanos) {
-        cancel(retryTimer);
-        dueNanos = cluster.nowNotAhead() + pauseNanos;
-        retryTimer = cluster.afterNanos(pauseNanos, () -> serial.run(this::attempt));
-    }
-
-    private void armGiveUp() {
-        if (giveUpTimer == null) {
-            Duration left = request.timeout().minusNanos(cluster.nowNotAhead() - start);
-            giveUpTimer = cluster.after(left, () -> serial.run(this::timeUp));
+    private void watchTimeout() {
+        if (!timeout.isSet() && !result.isDone()) {
+            timeout.set(nanosLeft(), this::timeUp);
         }
     }
 
     private void timeUp() {
-        if (!isOutOfTime()) {
-            giveUpTimer = null;
-            armGiveUp(); // the timer was early
-        } else if (attempts == 0) {
-            attempt(); // it never was its turn, so it does not know yet whether somebody holds or nobody can tell
-        } else if (!attempting) { // otherwise the attempt, bounded by the time for a vote, has the last word
-            giveUp();
+        boolean isEarly = nanosLeft() > 0;
+        if (isEarly) {
+            watchTimeout();
+        } else if (last == null) {
+            attempt(); // a waiter whose turn never came must still find out whether somebody holds the lock
+        } else if (!attempting) { // a running attempt ends soon, and its outcome counts
+            finish(null, last.failure(request));
         }
     }
 
-    private void giveUp() {
-        AttemptResult outcome = last;
-        AttemptResult.Pending pending = outcome == null ? null : outcome.pending();
-        if (outcome != null && pending != null) {
-            finish(() -> result.completeExceptionally(
-                    pending.exception("acquire of " + request.resources(), outcome.votes())));
-        } else if (outcome == null || !outcome.isUnknowable(cluster)) {
-            finish(() -> result.complete(Optional.empty()));
-        } else {
-            finish(() -> result.completeExceptionally(QuorumFailure.of(
-                    "acquire of " + request.resources(),
-                    cluster.quorum(),
-                    outcome.votes().list(),
-                    cluster.quorum().isReachedBy(outcome.votes().granted())
-                            ? "; a quorum agreed, but too late, or not on one fencing token"
-                            : "")));
-        }
-    }
-
-    /** A step threw: what it should have led to would never come. */
     private void fail(Throwable failure) {
-        HeldLease won = last == null ? null : last.lease();
-        if (won != null && !result.isDone()) {
-            won.giveBack();
-        }
-        finish(() -> result.completeExceptionally(failure));
+        finish(null, failure);
     }
 
-    private void finish(Runnable completion) {
-        if (result.isDone()) {
-            return;
+    private void finish(@Nullable HeldLease lease, @Nullable Throwable failure) {
+        retry.cancel();
+        timeout.cancel();
+        boolean isDelivered =
+                failure == null ? result.complete(Optional.ofNullable(lease)) : result.completeExceptionally(failure);
+        if (!isDelivered && lease != null) {
+            lease.giveBack();
         }
-        cancel(retryTimer);
-        cancel(giveUpTimer);
-        if (registered) {
-            request.resources().forEach(resource -> registry.notifications().remove(resource, this));
-        }
-        completion.run();
-        giveUpAttempt.run();
-        registry.finished(this);
-        if (!isSingle() && queues) {
-            registry.queue().leave(request.resources(), this);
+        if (subscribed) {
+            subscribed = false;
+            request.resources().forEach(resource -> notifications.remove(resource, this));
         }
     }
 
@@ -275,25 +219,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter, LocalWait
         return request.retryCount() != RedlockOptions.UNLIMITED && attempts > request.retryCount();
     }
 
-    private boolean isOutOfTime() {
-        return cluster.nowNotAhead() - start >= request.timeout().toNanos();
-    }
-
-    private boolean isWokenByQuorum() {
-        return cluster.quorum().isReachedBy(woken);
-    }
-
-    private long lastNanos() {
-        return last == null ? 0 : last.elapsedNanos();
-    }
-
-    private long nodeTimeoutNanos() {
-        return cluster.options().nodeTimeout().toNanos();
-    }
-
-    private static void cancel(Scheduler.@Nullable Timer timer) {
-        if (timer != null) {
-            timer.cancel();
-        }
+    private long nanosLeft() {
+        return caller.giveUpNanos() - timers.nowNotAhead();
     }
 }

@@ -14,62 +14,54 @@ import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.lease.Handover;
 import io.camelredlock.core.internal.lease.HeldLease;
-import io.camelredlock.core.internal.lease.LeaseCopies;
 import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.FencingAgreement;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes on with a lease that another process handed over (S-O): swaps its tokens for a new one, and holds if a quorum did so of
- * the nodes that counted there. As each of them has kept the keys all the time, nobody can have held in between. Confined to
- * its {@link InlineSerialExecutor}.
+ * Adopts a lease that another process handed over (S-O) by swapping the giver's tokens for a new one. It needs a quorum of the
+ * nodes that counted for the giver. They have kept the keys throughout, so nobody held the lock in between. Confined to the serial
+ * executor of the caller.
  */
-public final class AdoptRound implements Round.Course {
+final class AdoptRound implements Round.Course {
 
-    private final Cluster cluster;
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
     private final Handover handover;
     private final LeaseRequest request;
-    private final InlineSerialExecutor serial = new InlineSerialExecutor(this::recover);
-    private final CompletableFuture<HeldLease> result = new CompletableFuture<>();
     private final GrantedNodes grants;
     private final BitSet full = new BitSet();
 
-    private @Nullable Round round;
-
-    private AdoptRound(Cluster cluster, Handover handover, LeaseRequest request) {
-        this.cluster = cluster;
+    AdoptRound(NodeGroup nodes, NodeTrust trust, Handover handover, LeaseRequest request, GrantedNodes grants) {
+        this.nodes = nodes;
+        this.trust = trust;
         this.handover = handover;
         this.request = request;
-        this.grants = new GrantedNodes(cluster, request, (node, grant) -> full.get(node));
+        this.grants = grants;
+        for (int node = 0; node < nodes.size(); node++) {
+            full.set(node, share(node).isFull());
+            grants.inherit(node, share(node).tokens());
+        }
     }
 
-    /**
-     * Not begun yet.
-     *
-     * @throws IllegalArgumentException if giver and adopter have no list of nodes in common
-     */
-    public static AdoptRound of(Cluster cluster, Handover handover, LeaseRequest request) {
-        AdoptRound adoption = new AdoptRound(cluster, handover, request);
-        adoption.check();
-        return adoption;
-    }
-
-    private void check() {
-        List<String> ours = cluster.nodes().stream().map(Node::name).toList();
-        boolean isOurs = cluster.quorum().lists().stream()
-                .map(list -> list.stream().mapToObj(ours::get).collect(Collectors.toSet()))
+    /** Rejects a hand-over from an engine that has no node list in common with ours. */
+    static void check(NodeGroup nodes, Handover handover) {
+        boolean isOurs = nodes.quorum().lists().stream()
+                .map(list -> list.stream().mapToObj(nodes::name).collect(Collectors.toSet()))
                 .anyMatch(handover::isOfNodes);
         if (!isOurs) {
+            List<String> ours = nodes.all().stream().map(Node::name).toList();
             List<String> theirs =
                     handover.nodes().stream().map(Handover.Share::node).toList();
             throw new IllegalArgumentException(
@@ -77,131 +69,87 @@ public final class AdoptRound implements Round.Course {
         }
     }
 
-    /** The lease, or why it cannot be had. */
-    CompletableFuture<HeldLease> begin() {
-        serial.run(() -> {
-            List<Long> proposals = cluster.proposals(request.resources().size());
-            for (int node = 0; node < cluster.size(); node++) {
-                full.set(node, share(node).isFull());
-            }
-            round = Round.begin(cluster, serial, cluster.options().nodeTimeout(), node -> adopt(node, proposals), this);
+    /** Returns the lease or fails with the reason. If {@code mayRetry}, a tie with another adopter returns empty instead. */
+    CompletableFuture<Optional<HeldLease>> run(boolean mayRetry) {
+        List<Long> proposals = trust.proposeFences(request);
+        IntFunction<@Nullable Command> adopt =
+                node -> share(node).tokens().isEmpty() ? null : swap(share(node).tokens(), grants.token(), proposals);
+        return grants.undoUnlessHeld(grants.ask(adopt, this, (node, grant) -> full.get(node))
+                .thenCompose(votes -> {
+                    grants.relyOn(counted(votes));
+                    return grants.agreeOnFences();
+                })
+                .thenApply(fences -> fences.flatMap(grants::hold).or(() -> backOff(mayRetry, proposals))));
+    }
+
+    /**
+     * If both adopters of a tie deleted their keys, the lease would be gone. So each swaps the giver's token back in. That is safe
+     * because this adopter never held the lease, and the keys are never free.
+     */
+    private Optional<HeldLease> backOff(boolean mayRetry, List<Long> proposals) {
+        boolean isTie = !grants.isQuorum() && !isGone() && isRefusedAs(Answer.OTHER);
+        if (!mayRetry || !isTie) {
+            throw failure();
+        }
+        grants.sendWhereGranted(node -> {
+            List<Token> given = share(node).tokens();
+            return swap(List.of(grants.token()), given.get(given.size() - 1), proposals);
         });
-        return result;
+        return Optional.empty();
+    }
+
+    private Command swap(List<Token> from, Token to, List<Long> proposals) {
+        List<Token> tokens = Stream.concat(Stream.of(to), from.stream()).toList();
+        return nodes.command(Verb.ADOPT, request.resources(), tokens, request.ttl(), proposals);
     }
 
     private Handover.Share share(int node) {
-        return handover.share(cluster.nodes().get(node).name());
+        return handover.share(nodes.name(node));
     }
 
-    /** A node that has another memory than the giver's has not kept the keys, even if it shows them. */
     @Override
     public Vote judged(int node, Vote vote) {
-        return Votes.ifKept(vote, share(node).isKeptIn(cluster.memoryShown(vote.answer())));
+        return Votes.ifKept(vote, share(node).isKeptIn(trust.incarnation(vote)));
     }
 
     @Override
-    public boolean isDecided(Votes now) {
-        BitSet out = now.outstanding();
-        out.and(full);
-        BitSet counted = counted(now);
-        return cluster.quorum().isReachedBy(counted) || !cluster.quorum().isReachedBy(counted, out);
+    public boolean isDecided(Votes votes) {
+        BitSet outstanding = votes.outstanding();
+        outstanding.and(full);
+        return nodes.quorum().isReachedBy(counted(votes)) || !nodes.quorum().isReachedBy(counted(votes), outstanding);
     }
 
-    @Override
-    public void decided(Votes now) {
-        BitSet counted = counted(now);
-        grants.decided(now, counted);
-        if (!cluster.quorum().isReachedBy(counted)) {
-            fail();
-            return;
-        }
-        FencingAgreement fence = FencingAgreement.of(now, counted);
-        grants.raise(serial, fence, agreed -> {
-            if (agreed && !grants.isTooLate() && !result.isDone()) {
-                result.complete(grants.hold(fence, copies()));
-            } else {
-                fail();
-            }
-        });
-    }
-
-    @Override
-    public void settled(Votes now) {
-        grants.settled(now);
-    }
-
-    @Override
-    public void late(int node, Vote vote) {
-        grants.late(node, vote);
-    }
-
-    private BitSet counted(Votes now) {
-        BitSet granted = cluster.withRightClocks(now.granted());
+    private BitSet counted(Votes votes) {
+        BitSet granted = trust.withRightClocks(votes.granted());
         granted.and(full);
         return granted;
     }
 
-    /** Exactly the nodes that counted for the giver and swapped; whatever else the giver's tokens may own is ours to release. */
-    private LeaseCopies copies() {
-        return grants.copies(round, node -> share(node).tokens());
-    }
-
-    /** A step failed before there was a lease: there will be none. */
-    private void recover(Throwable failure) {
-        if (!result.isDone()) {
-            giveBack();
-            result.completeExceptionally(failure);
-        }
-    }
-
-    private void fail() {
-        giveBack();
-        result.completeExceptionally(why());
-    }
-
-    /** What was swapped is given back: too little to go on with. What was not is left for whoever has the string as well. */
-    private void giveBack() {
-        Command undo = grants.command(Verb.UNDO, List.of());
-        for (int node = 0; node < cluster.size(); node++) {
-            if (round != null && round.mayHaveReached(node)) {
-                cluster.tell(node, undo);
-            }
-        }
-    }
-
-    private RedlockException why() {
+    private RedlockException failure() {
         List<String> resources =
                 request.resources().stream().map(Resource::name).toList();
-        Votes votes = grants.votes();
-        BitSet gone = votes.nodes(Vote.Kind.LOST);
-        gone.and(full);
-        if (cluster.quorum().isReachedWithout(gone, full)) {
-            return QuorumFailure.of("adoption of " + resources, cluster.quorum(), votes.list());
-        }
-        Loss loss;
-        if (isSaid(gone, Answer.FORCED)) {
-            loss = Losses.of(Loss.Reason.FORCE_RELEASED, "before it was adopted");
-        } else if (isSaid(gone, Answer.OTHER)) {
-            loss = Losses.of(Loss.Reason.TAKEN_OVER, "somebody has adopted it already, or acquired it since");
-        } else {
-            loss = Losses.of(Loss.Reason.EXPIRED, "it was not adopted within the time it was handed over for");
-        }
-        return new LeaseLostException(resources, loss);
+        return isGone()
+                ? new LeaseLostException(resources, loss())
+                : QuorumFailure.of(
+                        "adoption of " + resources,
+                        nodes.quorum(),
+                        grants.votes().list());
     }
 
-    private boolean isSaid(BitSet nodes, String reason) {
-        return nodes.stream()
-                .mapToObj(grants.votes()::of)
-                .anyMatch(vote -> vote != null && reason.equals(vote.answer().reason()));
+    private Loss loss() {
+        if (isRefusedAs(Answer.FORCED)) {
+            return Losses.of(Loss.Reason.FORCE_RELEASED, "before it was adopted");
+        }
+        return isRefusedAs(Answer.OTHER)
+                ? Losses.of(Loss.Reason.TAKEN_OVER, "somebody has adopted it already, or acquired it since")
+                : Losses.of(Loss.Reason.EXPIRED, "it was not adopted within the time it was handed over for");
     }
 
-    private @Nullable Command adopt(int node, List<Long> proposals) {
-        if (share(node).tokens().isEmpty()) {
-            return null;
-        }
-        List<Token> tokens = new ArrayList<>(List.of(grants.token()));
-        tokens.addAll(share(node).tokens());
-        return cluster.command(
-                Verb.ADOPT, request.resources(), tokens, request.ttl().toMillis(), proposals);
+    private boolean isGone() {
+        return !nodes.quorum().isReachedWithout(grants.votes().nodes(Vote.Kind.LOST), full);
+    }
+
+    private boolean isRefusedAs(String reason) {
+        return grants.votes().lostAs(reason).intersects(full);
     }
 }

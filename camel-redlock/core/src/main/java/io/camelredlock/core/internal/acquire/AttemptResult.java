@@ -1,42 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.core.internal.lease.HeldLease;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Votes;
-import java.time.Duration;
+import io.camelredlock.core.internal.takeover.Quorum;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an attempt came to.
+ * The outcome of an attempt.
  *
  * @param lease the lease, or null
- * @param votes the votes that decided it
+ * @param votes the votes that decided the attempt
+ * @param quorum the quorum that it needed
  * @param elapsedNanos how long it took
- * @param pending the takeover wait the attempt had no time for, or null
+ * @param pending describes the takeover wait that the caller had no time for, or null
  */
 public record AttemptResult(
         @Nullable HeldLease lease,
         Votes votes,
+        Quorum quorum,
         long elapsedNanos,
-        @Nullable Pending pending) {
+        @Nullable TakeoverPendingException pending) {
 
-    /** A takeover wait: how much of it is left, and why it must be (S-T5). */
-    public record Pending(Duration remaining, String reasons) {
-
-        TakeoverPendingException exception(String what, Votes votes) {
-            return new TakeoverPendingException(
-                    what + ": granted, but the last holder may still hold for " + remaining.toMillis()
-                            + " ms, longer than the time-out allows to wait; " + reasons,
-                    remaining,
-                    votes.list());
-        }
+    /** Whether a quorum either granted or named a holder. */
+    public boolean isAnswered() {
+        return quorum.isReachedBy(votes.answered());
     }
 
-    /** Whether too few nodes said anything for the refusal to mean "somebody else holds it". */
-    boolean isUnknowable(Cluster cluster) {
-        boolean hasSpoken = cluster.quorum().isReachedBy(votes.spoken());
-        return !hasSpoken || cluster.quorum().isReachedBy(votes.granted());
+    /** The holder that the votes name, or null. While the node list changes, a quorum of one list is enough. */
+    public @Nullable String holder() {
+        return votes.holder(quorum::isReachedInOneListBy);
+    }
+
+    /** Whether the attempt failed without showing that somebody else holds the lock. */
+    boolean isInconclusive() {
+        return !isAnswered() || quorum.isReachedBy(votes.granted());
+    }
+
+    /** The exception for a caller that gives up after this attempt; null if somebody else holds the lock. */
+    @Nullable
+    RedlockException failure(LeaseRequest request) {
+        if (pending != null || !isInconclusive()) {
+            return pending;
+        }
+        String note = isAnswered() ? "; a quorum agreed, but too late, or not on one fencing token" : "";
+        return QuorumFailure.of("acquire of " + request.resources(), quorum, votes.list(), note);
     }
 }

@@ -1,60 +1,69 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
-import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LeaseCopies;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.lease.LeaseState;
+import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.round.FencingAgreement;
 import io.camelredlock.core.internal.round.FencingRound;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.takeover.GrantTrust;
 import io.camelredlock.core.internal.takeover.Incarnations;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The grants of one round under one token: those that count, those that came later, and the lease they became. Confined to the
- * {@link InlineSerialExecutor} of the round's owner.
+ * The grants of one round under one new token. They become a lease, which late grants join, or they are undone. Confined to the
+ * serial executor of the caller.
  */
-public final class GrantedNodes {
+final class GrantedNodes {
 
-    private final Cluster cluster;
+    private static final Logger LOG = LoggerFactory.getLogger(GrantedNodes.class);
+
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
+    private final Timers timers;
+    private final Leases leases;
     private final LeaseRequest request;
-    private final BiPredicate<Integer, Vote> isProof;
+    private final InlineSerialExecutor serial;
     private final Token token;
     private final long start;
-
+    private final LeaseCopies copies;
+    private BiPredicate<Integer, Vote> isProof = (node, grant) -> false;
     private Votes votes;
     private BitSet counted = new BitSet();
+    private @Nullable Round round;
     private @Nullable HeldLease lease;
+    private boolean held;
 
-    /** None yet, of a round that begins now and takes what is free: a late grant proves as much as one that came in time. */
-    GrantedNodes(Cluster cluster, LeaseRequest request) {
-        this(cluster, request, (node, grant) -> isEvident(cluster, node, grant));
-    }
-
-    /** None yet, of a round that begins now; {@code isProof}: whether a node's grant proves that no other lease relies on it. */
-    GrantedNodes(Cluster cluster, LeaseRequest request, BiPredicate<Integer, Vote> isProof) {
-        this.cluster = cluster;
-        this.request = request;
-        this.isProof = isProof;
-        this.token = cluster.newToken();
-        this.start = cluster.nowNotAhead();
-        this.votes = Votes.awaited(cluster.size(), new BitSet());
+    GrantedNodes(NodeGroup nodes, NodeTrust trust, Timers timers, Leases leases, Caller caller) {
+        this.nodes = nodes;
+        this.trust = trust;
+        this.timers = timers;
+        this.leases = leases;
+        this.request = caller.request();
+        this.serial = caller.serial();
+        this.token = nodes.newToken();
+        this.start = timers.nowNotAhead();
+        this.copies = new LeaseCopies(nodes.size());
+        this.votes = Votes.none(nodes.size());
     }
 
     Token token() {
@@ -65,117 +74,160 @@ public final class GrantedNodes {
         return start;
     }
 
-    /** Until when a lease that comes of the round may be trusted. */
-    long deadline() {
-        return cluster.mandates().limit(cluster.validity(request.ttl()).deadline(start), votes, counted);
-    }
-
-    /** S-A4: a quorum that took longer than the lease is worth nothing. */
-    boolean isTooLate() {
-        return deadline() - cluster.now() <= 0;
-    }
-
     Votes votes() {
         return votes;
     }
 
-    /** The round is decided, by the grants of these nodes. */
-    void decided(Votes now, BitSet counting) {
-        votes = now;
-        counted = counting;
+    Command command(Verb verb, List<Long> fences) {
+        return nodes.command(verb, request.resources(), List.of(token), request.ttl(), fences);
     }
 
-    /** All votes of the round are in or overdue. */
-    void settled(Votes now) {
-        votes = now;
-        joinLate();
+    /** Makes the lease also release what these earlier tokens own on the node. */
+    void inherit(int node, List<Token> earlier) {
+        earlier.forEach(old -> copies.issued(node, old));
     }
 
-    /** A vote came after its time. */
-    void late(int node, Vote vote) {
-        votes = votes.with(node, vote);
-        joinLate();
-    }
-
-    /** A grant is no longer there, as this vote says. */
-    void gone(int node, Vote vote) {
-        votes = votes.with(node, vote);
-    }
-
-    /** Makes a quorum stand at the same fencing tokens, and says whether that came to be. */
-    void raise(InlineSerialExecutor serial, FencingAgreement fence, Consumer<Boolean> whenDone) {
-        Command raise = command(Verb.EXTEND, fence.tokens());
-        FencingRound.begin(cluster, serial, fence, node -> counted.get(node) ? raise : null, whenDone);
-    }
-
-    /** Whether the answer comes from the memory that granted. */
-    boolean isStill(int node, Answer answer) {
-        return Incarnations.isContinuedBy(memoryOf(node), cluster.memoryShown(answer));
-    }
-
-    /** A command about what is granted. */
-    Command command(Verb verb, List<Long> numbers) {
-        return cluster.command(
-                verb, request.resources(), List.of(token), request.ttl().toMillis(), numbers);
-    }
-
-    /**
-     * Where the lease lives: full on the nodes that count.
-     *
-     * @param earlier the tokens under which a node may have keys from before
-     */
-    LeaseCopies copies(@Nullable Round round, IntFunction<List<Token>> earlier) {
-        LeaseCopies copies = new LeaseCopies(cluster.size());
-        for (int node = 0; node < cluster.size(); node++) {
-            for (Token old : earlier.apply(node)) {
-                copies.issued(node, old);
+    /** Runs the round. {@code proof} says whether a late grant proves that no other lease relies on its node. */
+    CompletableFuture<Votes> ask(
+            IntFunction<@Nullable Command> commands, Round.Course course, BiPredicate<Integer, Vote> proof) {
+        isProof = proof;
+        round = new Round(nodes, serial, new Round.Course() {
+            @Override
+            public Vote judged(int node, Vote vote) {
+                return course.judged(node, vote);
             }
+
+            @Override
+            public boolean isDecided(Votes now) {
+                return course.isDecided(now);
+            }
+
+            @Override
+            public void decided(Votes now) {
+                votes = now;
+            }
+
+            @Override
+            public void settled(Votes now) {
+                votes = now;
+                joinLate();
+            }
+
+            @Override
+            public void late(int node, Vote vote) {
+                replace(node, vote);
+                joinLate();
+            }
+        });
+        return round.ask(commands);
+    }
+
+    void replace(int node, Vote vote) {
+        votes = votes.with(node, vote);
+    }
+
+    void relyOn(BitSet granted) {
+        counted = granted;
+    }
+
+    boolean isQuorum() {
+        return nodes.quorum().isReachedBy(counted);
+    }
+
+    /** Whether the validity is used up already (S-A4). */
+    boolean isTooLate() {
+        return lease == null ? deadline() - timers.now() <= 0 : !lease.isValid();
+    }
+
+    private long deadline() {
+        return trust.mandates().limit(trust.validity(request.ttl()).deadline(start), votes, counted);
+    }
+
+    /** Whether the vote comes from the data set that granted. */
+    boolean isSameData(int node, Vote vote) {
+        Vote grant = votes.of(node);
+        return grant != null && Incarnations.isContinuedBy(trust.incarnation(grant), trust.incarnation(vote));
+    }
+
+    /** Returns the fencing tokens that a quorum of the counted nodes agrees on, or empty. */
+    CompletableFuture<Optional<List<Long>>> agreeOnFences() {
+        if (!isQuorum() || isTooLate()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        FencingAgreement fence = FencingAgreement.of(votes, counted);
+        return FencingRound.run(
+                nodes, serial, fence, node -> counted.get(node) ? command(Verb.EXTEND, fence.tokens()) : null);
+    }
+
+    /** Keeps the keys alive for a takeover wait. The lease is not held yet. */
+    HeldLease keepAlive() {
+        HeldLease kept = createLease(FencingAgreement.of(votes, counted).tokens());
+        kept.keepAlive();
+        joinLate();
+        return kept;
+    }
+
+    /** Starts to hold the lease; empty if it is too late. */
+    Optional<HeldLease> hold(List<Long> fences) {
+        if (isTooLate()) {
+            return Optional.empty();
+        }
+        HeldLease started = lease == null ? createLease(fences) : lease;
+        leases.hold(started, fences);
+        held = true;
+        joinLate();
+        return Optional.of(started);
+    }
+
+    private HeldLease createLease(List<Long> fences) {
+        for (int node = 0; node < nodes.size(); node++) {
+            Vote vote = votes.of(node);
             if (round != null && round.wasSent(node)) {
                 copies.issued(node, token);
             }
+            if (vote != null && counted.get(node)) {
+                copies.full(node, trust.incarnation(vote));
+            }
         }
-        counted.stream().forEach(node -> copies.full(node, memoryOf(node)));
-        return copies;
+        lease = leases.create(new LeaseState.Grant(request, fences, copies, trust.validity(request.ttl()), deadline()));
+        return lease;
     }
 
-    /** The lease, held from now on. */
-    HeldLease hold(FencingAgreement fence, LeaseCopies copies) {
-        cluster.sawFences(fence.tokens());
-        HeldLease held = new HeldLease(cluster, request, fence.tokens(), copies, deadline());
-        held.begin();
-        became(held);
-        return held;
-    }
-
-    /** S-A3: grants beyond those that decided the round strengthen the lease. */
-    void became(HeldLease held) {
-        lease = held;
-        joinLate();
-    }
-
+    /** Adds the grants that were not counted to the lease (S-A3). */
     private void joinLate() {
-        HeldLease held = lease;
-        if (held != null) {
-            BitSet more = votes.nodes(Vote.Kind.GRANTED);
-            more.andNot(counted);
-            counted.or(more);
-            more.stream().forEach(node -> held.joined(node, token, memoryOf(node), isProof(node)));
+        votes.each(Vote.Kind.GRANTED, (vote, node) -> {
+            if (lease != null && !counted.get(node)) {
+                counted.set(node);
+                lease.joined(node, token, trust.incarnation(vote), isProof.test(node, vote));
+            }
+        });
+    }
+
+    /** Passes the result on. If the steps failed or left no held lease, it removes the keys first. */
+    <T> CompletableFuture<T> undoUnlessHeld(CompletableFuture<T> steps) {
+        return steps.handle((result, failure) -> held && failure == null ? steps : undo().thenCompose(undone -> steps))
+                .thenCompose(result -> result);
+    }
+
+    private CompletableFuture<?> undo() {
+        if (lease != null) {
+            return lease.giveBack().handle((release, unreachable) -> true);
         }
+        // Contenders that saw a quorum of our grants wait for a release. Otherwise we wake nobody,
+        // because contenders that wake each other split the votes again.
+        Command undo = command(nodes.quorum().isReachedBy(votes.granted()) ? Verb.RELEASE : Verb.UNDO, List.of());
+        sendWhereGranted(node -> undo);
+        LOG.debug("{} not acquired: {}", request.resources(), votes.list());
+        return CompletableFuture.completedFuture(true);
     }
 
-    private boolean isProof(int node) {
-        Vote grant = votes.of(node);
-        return grant != null && isProof.test(node, grant);
-    }
-
-    /** Whether the grant would have counted without a takeover wait. */
-    private static boolean isEvident(Cluster cluster, int node, Vote grant) {
-        return cluster.options().takeover() != Takeover.STRICT
-                && cluster.judge(node, grant.answer()).kind() == GrantTrust.Kind.CLEAN;
-    }
-
-    private Incarnation memoryOf(int node) {
-        Vote vote = votes.of(node);
-        return vote == null ? Incarnation.UNKNOWN : cluster.memoryShown(vote.answer());
+    /** Sends to every node that may have granted. Silence and errors do not rule that out; a refusal does. */
+    void sendWhereGranted(IntFunction<Command> commands) {
+        BitSet refused = votes.nodes(Vote.Kind.HELD, Vote.Kind.INELIGIBLE);
+        for (int node = 0; node < nodes.size(); node++) {
+            if (!refused.get(node) && round != null && round.mayHaveReached(node)) {
+                nodes.send(node, commands.apply(node));
+            }
+        }
     }
 }

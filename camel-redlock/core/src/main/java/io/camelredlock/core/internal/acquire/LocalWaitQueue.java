@@ -2,48 +2,46 @@
 package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Resource;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Those in this process who wait for the same resources, first come, first served: only the first asks the nodes, so a crowd
- * of waiters costs Redis no more than one. Safe for use by several threads.
+ * Queues the callers of one engine that wait for the same resources. Only the first asks the nodes, so many waiters cost Redis no
+ * more than one. Thread-safe.
  */
-public final class LocalWaitQueue {
+final class LocalWaitQueue {
 
-    /** Who waits; told once when it is the first. */
-    interface Waiter {
-        void yourTurn();
-    }
+    private final Map<List<Resource>, Set<Runnable>> queues = new HashMap<>();
 
-    private final Map<List<Resource>, Deque<Waiter>> queues = new ConcurrentHashMap<>();
-
-    /** Joins the end of the queue, whose first is told that it is. */
-    void join(List<Resource> resources, Waiter waiter) {
-        Deque<Waiter> queue = queues.compute(resources, (key, before) -> {
-            Deque<Waiter> after = before == null ? new ArrayDeque<>() : new ArrayDeque<>(before);
-            after.add(waiter);
-            return after;
-        });
-        if (queue.peek() == waiter) {
-            waiter.yourTurn();
+    /** Returns whether the waiter is the first. If not, {@code turn} runs when it has become the first. */
+    boolean join(List<Resource> resources, Runnable turn) {
+        synchronized (queues) {
+            Set<Runnable> queue = queues.computeIfAbsent(resources, key -> new LinkedHashSet<>(2));
+            queue.add(turn);
+            return queue.size() == 1;
         }
     }
 
-    /** Leaves; if it was the first, the next is told. */
-    void leave(List<Resource> resources, Waiter waiter) {
-        boolean[] wasFirst = new boolean[1];
-        Deque<Waiter> queue = queues.computeIfPresent(resources, (key, before) -> {
-            wasFirst[0] = before.peek() == waiter;
-            Deque<Waiter> after = new ArrayDeque<>(before);
-            after.remove(waiter);
-            return after.isEmpty() ? null : after;
-        });
-        if (wasFirst[0] && queue != null) {
-            queue.element().yourTurn();
+    void leave(List<Resource> resources, Runnable turn) {
+        remove(resources, turn).ifPresent(Runnable::run);
+    }
+
+    /** Returns the waiter that has become the first. */
+    private Optional<Runnable> remove(List<Resource> resources, Runnable turn) {
+        synchronized (queues) {
+            Set<Runnable> queue = Objects.requireNonNull(queues.get(resources));
+            boolean wasFirst = queue.iterator().next() == turn;
+            queue.remove(turn);
+            if (queue.isEmpty()) {
+                queues.remove(resources);
+                return Optional.empty();
+            }
+            return wasFirst ? Optional.of(queue.iterator().next()) : Optional.empty();
         }
     }
 }

@@ -1,190 +1,142 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Loss;
 import io.camelredlock.core.RedlockClosedException;
-import io.camelredlock.core.internal.lease.HeldLease;
-import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.internal.lease.Handover;
+import io.camelredlock.core.internal.lease.Leases;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Everything in this process that tries to acquire something, so that it can be woken, queued and ended. Thread-safe. */
+/** Starts the acquisitions and adoptions of an engine, and ends them when it closes. Thread-safe. */
 public final class LockRegistry {
 
-    private final Cluster cluster;
+    private static final int ADOPTION_RETRIES = 4;
+
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
+    private final Timers timers;
+    private final Leases leases;
+    private final RedlockOptions options;
     private final ReleaseNotifications notifications;
     private final LocalWaitQueue queue = new LocalWaitQueue();
-    private final Set<AcquireLoop> active = ConcurrentHashMap.newKeySet();
-    private final Set<HeldLease> leases = ConcurrentHashMap.newKeySet();
+    private final Set<AcquireLoop> loops = ConcurrentHashMap.newKeySet();
     private final Set<CompletableFuture<Void>> attempts = ConcurrentHashMap.newKeySet();
-
     private volatile boolean closed;
-    private volatile @Nullable Loss interruption;
 
-    public LockRegistry(Cluster cluster) {
-        this.cluster = cluster;
-        this.notifications = new ReleaseNotifications(cluster, () -> leases.forEach(HeldLease::nodeAvailable));
-    }
-
-    public Cluster cluster() {
-        return cluster;
+    public LockRegistry(NodeGroup nodes, NodeTrust trust, Timers timers, Leases leases, RedlockOptions options) {
+        this.nodes = nodes;
+        this.trust = trust;
+        this.timers = timers;
+        this.leases = leases;
+        this.options = options;
+        this.notifications = new ReleaseNotifications(nodes, options.notifications(), leases::nodeAvailable);
     }
 
     public ReleaseNotifications notifications() {
         return notifications;
     }
 
-    LocalWaitQueue queue() {
-        return queue;
-    }
-
-    /** Begins it, unless all is over. */
-    public void begin(AcquireLoop acquisition) {
-        active.add(acquisition);
-        if (closed) {
-            acquisition.cancel();
-        } else {
-            acquisition.begin();
-        }
-    }
-
-    void finished(AcquireLoop acquisition) {
-        active.remove(acquisition);
-    }
-
-    /**
-     * Tries to acquire by the Redlock algorithm, within a takeover wait until {@code giveUpNanos} at most.
-     *
-     * @return ends such a wait early
-     */
-    private Runnable attempt(
-            LeaseRequest request, InlineSerialExecutor serial, long giveUpNanos, Consumer<AttemptResult> whenDone) {
-        CompletableFuture<Void> attempt = new CompletableFuture<>();
-        attempts.add(attempt);
-        if (closed) { // read after it can be seen, so that close waits for it or it is not made
-            over(attempt);
-            return () -> {};
-        }
-        try {
-            AcquireAttempt begun = new AcquireAttempt(
-                    cluster, serial, request, giveUpNanos, result -> done(attempt, result, whenDone));
-            begun.begin();
-            return begun::giveUp;
-        } catch (RuntimeException | Error failure) {
-            over(attempt);
-            throw failure;
-        }
-    }
-
-    private void done(CompletableFuture<Void> attempt, AttemptResult result, Consumer<AttemptResult> whenDone) {
-        HeldLease lease = result.lease();
-        try {
-            if (lease != null) {
-                keep(lease);
-            }
-            whenDone.accept(result);
-        } finally {
-            over(attempt, lease);
-        }
-    }
-
-    /** Goes on with a lease of another process. */
-    public CompletableFuture<HeldLease> adopt(AdoptRound adoption) {
-        CompletableFuture<Void> attempt = new CompletableFuture<>();
-        attempts.add(attempt);
-        if (closed) {
-            over(attempt);
-            return CompletableFuture.failedFuture(new RedlockClosedException());
-        }
-        return adoption.begin().whenComplete((lease, failure) -> {
-            if (lease != null) {
-                keep(lease);
-            }
-            over(attempt, lease);
-        });
-    }
-
-    private void keep(HeldLease lease) {
-        leases.add(lease);
-        lease.onEnd(() -> leases.remove(lease));
-        drop(); // begun before the interruption, and granted in it
-    }
-
-    /** What comes after the end is given back before the end is over. */
-    private void over(CompletableFuture<Void> attempt, @Nullable HeldLease lease) {
-        if (closed && lease != null && !isLeftToExpire(lease)) {
-            lease.giveBack().whenComplete((release, failure) -> over(attempt));
-        } else {
-            over(attempt);
-        }
-    }
-
-    /** Whoever abandons a lease may still work under it. */
-    private static boolean isLeftToExpire(HeldLease lease) {
-        Loss loss = lease.ended();
-        return loss != null && (loss.reason() != Loss.Reason.RELEASED || loss.equals(Losses.ABANDONED));
-    }
-
-    private void over(CompletableFuture<Void> attempt) {
-        attempts.remove(attempt);
-        attempt.complete(null);
-    }
-
-    /** How many acquisitions are under way, those of followers too. */
     public int waiters() {
-        return active.size();
+        return loops.size();
     }
 
-    public Set<HeldLease> leases() {
-        return leases;
-    }
-
-    /** All that is held ends now for this reason, without a release; so does, at once, what is granted until {@link #resume}. */
-    public void interrupt(Loss why) {
-        interruption = why;
-        drop();
-    }
-
-    public void resume() {
-        drop();
-        interruption = null;
-    }
-
-    private void drop() {
-        Loss why = interruption;
-        if (why != null) {
-            leases.forEach(lease -> lease.end(why));
-        }
-    }
-
-    /**
-     * Ends all that is trying; nothing begins any more.
-     *
-     * @return completes when what the attempts under way may have got is given back
-     */
-    public CompletableFuture<Void> close() {
-        closed = true;
-        active.forEach(AcquireLoop::cancel);
-        return CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new));
-    }
-
-    /** Begins to try, as the request asks for. */
     public AcquireLoop acquire(LeaseRequest request) {
-        cluster.check(request);
-        AcquireLoop loop = loop(request, result -> {});
-        begin(loop);
+        nodes.check(request);
+        return compete(request, result -> {});
+    }
+
+    /** Starts to acquire, and shows the outcome of every attempt to the observer. */
+    public AcquireLoop compete(LeaseRequest request, Consumer<AttemptResult> observer) {
+        AcquireLoop loop = register(request, observer, this::attempt);
+        loop.startIn(queue);
         return loop;
     }
 
-    /** Tries as the request asks for, once it is begun; {@code observer} is shown the votes of every attempt. */
-    public AcquireLoop loop(LeaseRequest request, Consumer<AttemptResult> observer) {
-        return new AcquireLoop(
-                this, request, (own, until, whenDone) -> attempt(request, own, until, whenDone), observer);
+    /** Like {@link #compete}, but only inspects. It takes nothing, so it does not queue. */
+    public AcquireLoop observe(LeaseRequest request, Consumer<AttemptResult> observer) {
+        AcquireLoop loop = register(request, observer, caller -> InspectRound.ask(nodes, caller.serial(), request));
+        loop.start();
+        return loop;
+    }
+
+    private AcquireLoop register(
+            LeaseRequest request,
+            Consumer<AttemptResult> observer,
+            Function<Caller, CompletableFuture<AttemptResult>> attempt) {
+        AcquireLoop loop = new AcquireLoop(
+                timers,
+                notifications,
+                new RetryPlan(nodes, timers, options),
+                request,
+                caller -> attempt.apply(caller).thenApply(result -> {
+                    observer.accept(result);
+                    return result;
+                }));
+        loops.add(loop);
+        loop.result().whenComplete((lease, failure) -> loops.remove(loop));
+        if (closed) {
+            loop.cancel();
+        }
+        return loop;
+    }
+
+    private CompletableFuture<AttemptResult> attempt(Caller caller) {
+        return tracked(caller, () -> new AcquireAttempt(nodes, trust, timers, leases, caller).run());
+    }
+
+    public CompletableFuture<Lease> adopt(Handover handover, LeaseRequest request) {
+        nodes.check(request);
+        AdoptRound.check(nodes, handover);
+        Caller caller = new Caller(request, new InlineSerialExecutor(), 0, new CompletableFuture<>());
+        return tracked(caller, () -> adopt(handover, caller, ADOPTION_RETRIES));
+    }
+
+    private CompletableFuture<Lease> adopt(Handover handover, Caller caller, int retries) {
+        GrantedNodes grants = new GrantedNodes(nodes, trust, timers, leases, caller);
+        return new AdoptRound(nodes, trust, handover, caller.request(), grants)
+                .run(retries > 0 && !closed)
+                .thenCompose(lease -> {
+                    if (lease.isPresent()) {
+                        return CompletableFuture.completedFuture(lease.get());
+                    }
+                    CompletableFuture<Void> paused = new CompletableFuture<>();
+                    long tenth = nodes.timeout().toNanos() / 10;
+                    new Alarm(timers, caller.serial())
+                            .set(tenth + timers.jitter(4 * tenth), () -> paused.complete(null));
+                    return paused.thenCompose(over -> adopt(handover, caller, retries - 1));
+                });
+    }
+
+    /** Runs an attempt that {@link #close} waits for. */
+    private <T> CompletableFuture<T> tracked(Caller caller, Supplier<CompletableFuture<T>> attempt) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        attempts.add(ended); // before closed is read: either close sees the attempt, or the attempt does not start
+        CompletableFuture<T> result = closed
+                ? CompletableFuture.failedFuture(new RedlockClosedException())
+                : caller.serial().compose(attempt);
+        return result.whenComplete((value, failure) -> {
+            attempts.remove(ended);
+            ended.complete(null);
+        });
+    }
+
+    /** Cancels all acquisitions and releases all leases, including those that running attempts still win. */
+    public CompletableFuture<Void> close() {
+        closed = true;
+        loops.forEach(AcquireLoop::cancel);
+        CompletableFuture<Void> running = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(leases.close(), running.thenCompose(ended -> leases.close()));
     }
 }

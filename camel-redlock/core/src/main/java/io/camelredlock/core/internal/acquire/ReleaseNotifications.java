@@ -1,52 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import io.camelredlock.core.Answer;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.time.Guard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Passes what the nodes tell unasked on to those who wait for it. Safe for use by several threads. */
+/** Passes the notifications of the nodes on to the waiters. Thread-safe. */
 public final class ReleaseNotifications implements NodeListener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReleaseNotifications.class);
-
-    /** Who waits; called on the nodes' threads. */
+    /** Receives notifications on the threads of the nodes; see {@link NodeListener}. */
     public interface Waiter {
 
-        /** A node told of a release, or may just have missed telling one. */
-        void woken(int node);
+        /** {@code waiters} is the number of notified engines, or 0 if unknown. */
+        void released(int node, int waiters);
 
-        /** A node votes again. */
+        default void taken(int node, Answer.Present grant) {}
+
         void available();
 
-        /** A node will tell of releases from now on. */
         void watching(int node);
     }
 
-    private final Cluster cluster;
+    private final NodeGroup nodes;
+    private final boolean enabled;
     private final Runnable whenAvailable;
     private final Map<Resource, List<Waiter>> waiters = new ConcurrentHashMap<>();
 
-    /** {@code whenAvailable} is run when a node votes again. */
-    ReleaseNotifications(Cluster cluster, Runnable whenAvailable) {
-        this.cluster = cluster;
+    /** {@code whenAvailable} runs when a node votes again. */
+    ReleaseNotifications(NodeGroup nodes, boolean enabled, Runnable whenAvailable) {
+        this.nodes = nodes;
+        this.enabled = enabled;
         this.whenAvailable = whenAvailable;
     }
 
-    /** The waiter is told from now on, until {@link #remove}. */
     public void add(Resource resource, Waiter waiter) {
         waiters.merge(resource, List.of(waiter), ReleaseNotifications::joined);
-        each(resource, Node::watch); // after it can be found: what a node confirms to nobody would be missed
+        each(resource, Node::watch); // last, so that the waiter gets the confirmation
     }
 
     public void remove(Resource resource, Waiter waiter) {
@@ -68,20 +67,12 @@ public final class ReleaseNotifications implements NodeListener {
     }
 
     private void each(Resource resource, BiConsumer<Node, Resource> action) {
-        if (cluster.options().notifications()) {
-            cluster.nodes().forEach(node -> guarded(node, () -> action.accept(node, resource)));
-        }
-    }
-
-    /** A node that fails here does not wake anybody, which costs time but nothing else. */
-    private static void guarded(Node node, Runnable action) {
-        try {
-            action.run();
-        } catch (RuntimeException | Error failure) {
-            LOG.warn(
-                    "Node {} cannot be told which releases matter; waiters ask it from time to time",
-                    node.name(),
-                    failure);
+        if (enabled) {
+            nodes.all()
+                    .forEach(node -> Guard.run(
+                            () -> action.accept(node, resource),
+                            "Cannot change the subscriptions on node {}; waiters poll it instead",
+                            node.name()));
         }
     }
 
@@ -93,21 +84,31 @@ public final class ReleaseNotifications implements NodeListener {
 
     @Override
     public void released(Node node, Resource resource) {
-        tell(node, resource, Waiter::woken);
+        released(node, resource, 0);
+    }
+
+    @Override
+    public void released(Node node, Resource resource, int notified) {
+        dispatch(node, resource, (waiter, number) -> waiter.released(number, notified));
+    }
+
+    @Override
+    public void taken(Node node, Resource resource, Answer.Present grant) {
+        dispatch(node, resource, (waiter, number) -> waiter.taken(number, grant));
     }
 
     @Override
     public void watching(Node node, Resource resource) {
-        tell(node, resource, Waiter::watching);
+        dispatch(node, resource, Waiter::watching);
     }
 
     @Override
     public void observed(Node node, Evidence evidence) {
-        cluster.observe(cluster.nodes().indexOf(node), evidence);
+        nodes.observe(nodes.all().indexOf(node), evidence);
     }
 
-    private void tell(Node node, Resource resource, ObjIntConsumer<Waiter> message) {
-        int number = cluster.nodes().indexOf(node);
+    private void dispatch(Node node, Resource resource, ObjIntConsumer<Waiter> message) {
+        int number = nodes.all().indexOf(node);
         waiters.getOrDefault(resource, List.of()).forEach(waiter -> message.accept(waiter, number));
     }
 }

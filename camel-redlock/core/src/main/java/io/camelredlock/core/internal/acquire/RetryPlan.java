@@ -1,126 +1,152 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.takeover.Quorum;
+import io.camelredlock.core.internal.time.Timers;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * How long to wait before the next attempt, from what the votes of the last one say. Pure but for the dice.
- *
- * <p>Held by somebody with a quorum: until their grant can expire on a quorum of nodes. Split between contenders: a short
- * random time, which doubles, as nobody holds. Unknowable: the configured delay. What the dice add keeps contenders that
- * wake at the same moment from splitting the votes again; it is measured against how long an attempt takes here.
+ * Computes the pause before a waiter's next attempt, in nanoseconds, from its last attempt and the notifications since then.
+ * Jitter keeps contenders from splitting the votes. Confined to the serial executor of the waiter.
  */
-public final class RetryPlan {
+final class RetryPlan {
+
+    /** Leaves the next attempt as it is scheduled. */
+    static final long UNCHANGED = -1;
 
     private static final long MILLI = 1_000_000;
     private static final long LEAST_JITTER = 4 * MILLI;
-    private static final long NEVER = Quorum.NEVER;
 
-    private final Cluster cluster;
+    /** A generous estimate of the time that it takes to notify one more waiter. */
+    private static final long NOTIFICATION = 40_000;
+
+    private final Quorum quorum;
+    private final int size;
+    private final Timers timers;
+    private final RedlockOptions options;
+    private final BitSet released = new BitSet();
+    private final BitSet watching = new BitSet();
+    private Votes taken;
+    private long fastestAttempt = LeaseRequest.FOREVER.toNanos();
+    private long lastAttempt;
+    private int waiters;
     private int splits;
+    private boolean inconclusive;
+    private boolean recovered;
 
-    RetryPlan(Cluster cluster) {
-        this.cluster = cluster;
+    RetryPlan(NodeGroup nodes, Timers timers, RedlockOptions options) {
+        this.quorum = nodes.quorum();
+        this.size = nodes.size();
+        this.timers = timers;
+        this.options = options;
+        this.taken = Votes.none(size);
     }
 
-    /**
-     * The pause in nanoseconds.
-     *
-     * @param woken whether a release would be told, so that waiting for the expiry misses nothing
-     */
-    long pauseAfter(AttemptResult last, boolean woken) {
-        if (last.isUnknowable(cluster)) {
-            return retryPause();
+    void attemptStarted() {
+        recovered = false;
+        released.clear();
+        waiters = 0;
+        taken = Votes.none(size);
+    }
+
+    /** Waits until the holder's keys can expire; after a split vote, for a short time that doubles; otherwise {@code retryDelay}. */
+    long afterAttempt(AttemptResult result) {
+        lastAttempt = result.elapsedNanos();
+        fastestAttempt = Math.min(fastestAttempt, lastAttempt);
+        inconclusive = result.isInconclusive();
+        if (quorum.isReachedBy(released)) {
+            return turn();
         }
-        if (!isHeldByOne(last.votes())) {
-            long window = jitterWindow(last.elapsedNanos()) << Math.min(splits++, 10);
-            return 1 + cluster.randomNanos(Math.min(window, longestPause()));
+        if (inconclusive) {
+            return recovered ? timers.jitter(window()) : retryDelay();
+        }
+        Votes votes = hasHolder(taken) ? taken : result.votes();
+        if (!hasHolder(votes)) {
+            return 1 + timers.jitter(Math.min(window() << Math.min(splits++, 10), longestPause()));
         }
         splits = 0;
-        long free = nanosUntilFree(last.votes());
-        if (free == NEVER || !woken) {
-            return Math.min(free, retryPause());
+        return untilExpiry(votes);
+    }
+
+    /** A node announced a release to so many waiters, or to an unknown number if 0. */
+    long afterRelease(int node, int notified) {
+        boolean wasFree = quorum.isReachedBy(released);
+        released.set(node);
+        taken = taken.with(node, Votes.vote("", Answer.lost(Answer.ABSENT)));
+        waiters = Math.max(waiters, notified);
+        if (wasFree || hasHolder(taken)) {
+            return UNCHANGED;
         }
-        return free + cluster.randomNanos(jitterWindow(last.elapsedNanos()));
+        return quorum.isReachedBy(released) ? turn() : options.nodeTimeout().toNanos();
     }
 
-    /** The pause after a wake-up: just long enough for those woken together to come one after the other. */
-    long pauseAfterWakeUp(long attemptNanos) {
-        return cluster.randomNanos(jitterWindow(attemptNanos));
+    /** A node announced a grant. Once a quorum names the same holder, an attempt would be in vain. */
+    long afterTaken(int node, Answer.Present grant) {
+        taken = taken.with(node, Votes.vote("", Answer.held(grant)));
+        if (!hasHolder(taken)) {
+            return UNCHANGED;
+        }
+        released.andNot(taken.nodes(Vote.Kind.HELD));
+        waiters = 0;
+        return untilExpiry(taken);
     }
 
-    private long retryPause() {
-        return cluster.options().retryDelay().toNanos()
-                + cluster.randomNanos(cluster.options().retryJitter().toNanos());
+    /** A subscription has started. It may just have missed a release. */
+    long afterWatching(int node) {
+        watching.set(node);
+        return afterRelease(node, 0);
+    }
+
+    long afterRecovery() {
+        recovered = true;
+        return inconclusive ? timers.jitter(window()) : UNCHANGED;
+    }
+
+    /** A single waiter does not pause. Several spread out, so that most hear of the winner before their turn. */
+    private long turn() {
+        if (waiters == 0) {
+            return timers.jitter(window());
+        }
+        long slot = Math.min(fastestAttempt, LEAST_JITTER) + waiters * NOTIFICATION;
+        return timers.jitter(Math.min((waiters - 1) * slot, longestPause()));
+    }
+
+    private boolean hasHolder(Votes votes) {
+        return votes.holder(quorum::isReachedBy) != null;
+    }
+
+    /** Polls instead if a release could go unnoticed. */
+    private long untilExpiry(Votes votes) {
+        long[] freeIn = new long[size];
+        Arrays.fill(freeIn, Quorum.NEVER);
+        votes.each(Vote.Kind.GRANTED, (vote, node) -> freeIn[node] = 0);
+        votes.each(Vote.Kind.HELD, (vote, node) -> {
+            long millis = vote.answer().remainingMillis();
+            freeIn[node] = millis < 0 ? Quorum.NEVER : (millis + 2) * MILLI;
+        });
+        long free = quorum.earliest(freeIn);
+        return free == Quorum.NEVER || !quorum.isReachedBy(watching)
+                ? Math.min(free, retryDelay())
+                : free + timers.jitter(window());
+    }
+
+    private long retryDelay() {
+        return options.retryDelay().toNanos()
+                + timers.jitter(options.retryJitter().toNanos());
     }
 
     private long longestPause() {
-        return cluster.options()
-                .retryDelay()
-                .plus(cluster.options().retryJitter())
-                .toNanos();
+        return options.retryDelay().toNanos() + options.retryJitter().toNanos();
     }
 
-    private long jitterWindow(long attemptNanos) {
-        return Math.min(Math.max(LEAST_JITTER, 2 * attemptNanos), longestPause());
-    }
-
-    private boolean isHeldByOne(Votes votes) {
-        return named(votes, nodes -> cluster.quorum().isReachedBy(nodes)) != null;
-    }
-
-    /**
-     * The member that votes name as holder, or null. While the list of nodes changes, members that know only one list hold by a
-     * quorum of that.
-     */
-    public static @Nullable String holder(Votes votes, Quorum quorum) {
-        return named(votes, quorum::isReachedInOneListBy);
-    }
-
-    private static @Nullable String named(Votes votes, Predicate<BitSet> enough) {
-        for (Vote vote : votes.list()) {
-            if (enough.test(namedBy(votes, vote.answer().holder()))) {
-                return vote.answer().holder();
-            }
-        }
-        return null;
-    }
-
-    private static BitSet namedBy(Votes votes, String holder) {
-        BitSet nodes = new BitSet();
-        votes.each(Vote.Kind.HELD, node -> nodes.set(node, holder.equals(holderAt(votes, node))));
-        return nodes;
-    }
-
-    private static String holderAt(Votes votes, int node) {
-        Vote vote = votes.of(node);
-        return vote == null ? "" : vote.answer().holder();
-    }
-
-    /** When, at the earliest, the grants on a quorum of nodes can have expired. */
-    private long nanosUntilFree(Votes votes) {
-        return cluster.quorum()
-                .earliest(IntStream.range(0, cluster.size())
-                        .mapToLong(node -> nanosUntilFree(votes.of(node)))
-                        .toArray());
-    }
-
-    private static long nanosUntilFree(@Nullable Vote vote) {
-        if (vote == null) {
-            return NEVER;
-        }
-        return switch (vote.kind()) {
-            case GRANTED -> 0;
-            case HELD ->
-                vote.answer().remainingMillis() < 0 ? NEVER : (vote.answer().remainingMillis() + 2) * MILLI;
-            default -> NEVER;
-        };
+    private long window() {
+        return Math.min(Math.max(LEAST_JITTER, 2 * lastAttempt), longestPause());
     }
 }

@@ -1,166 +1,136 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Release;
-import io.camelredlock.core.Scheduler;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.internal.lease.ExtensionRound;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.lease.HeldLease;
-import io.camelredlock.core.internal.lease.LeaseCopies;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.FencingAgreement;
-import io.camelredlock.core.internal.round.FencingRound;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.PassedTime;
-import java.util.BitSet;
+import io.camelredlock.core.internal.time.Timers;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The wait of a new holder for as long as an earlier one may still hold (S-T5): the keys are kept, extended, and nobody is told
- * of the lease, until the wait is over and a round that began after it minted the fencing tokens that count (S-F6). Confined
- * to the {@link InlineSerialExecutor} of its lease.
+ * Waits until the lease of any previous holder must have ended (S-T5). The keys are extended meanwhile, however long that takes.
+ * A round that starts after the wait mints the fencing tokens (S-F6). Confined to the serial executor of the caller.
  */
-public final class TakeoverWait {
+final class TakeoverWait {
 
-    private final Cluster cluster;
-    private final HeldLease lease;
-    private final LeaseCopies copies;
+    private static final Logger LOG = LoggerFactory.getLogger(TakeoverWait.class);
+
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
+    private final Timers timers;
+    private final Caller caller;
     private final long endNanos;
-    private final Consumer<Boolean> whenOver;
+    private final Alarm next;
+    private final Alarm timeout;
+    private final CompletableFuture<Optional<List<Long>>> fences = new CompletableFuture<>();
+    private boolean timedOut;
 
-    private boolean over;
-    private Scheduler.@Nullable Timer timer;
-
-    /**
-     * {@code endNanos}: when the wait is over, by {@link PassedTime}; {@code whenOver} is told once whether the lease is held; if
-     * not, all of it has been given back.
-     */
-    TakeoverWait(Cluster cluster, HeldLease lease, LeaseCopies copies, long endNanos, Consumer<Boolean> whenOver) {
-        this.cluster = cluster;
-        this.lease = lease;
-        this.copies = copies;
+    /** {@code endNanos} is an instant of {@link PassedTime}. */
+    TakeoverWait(NodeGroup nodes, NodeTrust trust, Timers timers, Caller caller, long endNanos) {
+        this.nodes = nodes;
+        this.trust = trust;
+        this.timers = timers;
+        this.caller = caller;
         this.endNanos = endNanos;
-        this.whenOver = whenOver;
+        this.next = new Alarm(timers, caller.serial());
+        this.timeout = new Alarm(timers, caller.serial());
     }
 
-    void begin() {
-        run(() -> {
-            lease.onEnd(() -> lease.serial().run(this::fail));
-            lease.keep();
-            awaitEnd();
+    /** Returns the new fencing tokens; empty if the keys were lost or the caller does not wait that long. */
+    CompletableFuture<Optional<List<Long>>> run(GrantedNodes grants) {
+        if (grants.isTooLate() || caller.done().isDone()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        long start = timers.nowNotAhead();
+        long left = leftNanos();
+        timedOut = start + left - caller.giveUpNanos() > 0;
+        if (timedOut) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        LOG.info(
+                "{} granted, but a previous holder may still be active: waiting {} ms; {}",
+                caller.request().resources(),
+                left / 1_000_000,
+                reasons(grants.votes()));
+        HeldLease lease = grants.keepAlive();
+        lease.state().onEnd(loss -> caller.serial().run(this::giveUp));
+        // A step that throws fails the caller, and so ends the wait here.
+        caller.done().whenComplete((result, failure) -> caller.serial().run(this::giveUp));
+        timeout.set(caller.giveUpNanos() - start, () -> {
+            timedOut = true;
+            giveUp();
+        });
+        next.set(left, () -> mint(lease));
+        return fences.thenApply(minted -> {
+            next.cancel();
+            timeout.cancel();
+            nodes.metrics().takeoverWait(minted.isPresent(), timers.nowNotAhead() - start);
+            return minted;
         });
     }
 
-    /** Ends it early: nothing is held. */
-    void giveUp() {
-        lease.serial().run(this::fail);
-    }
-
-    /** The keys are kept until the wait ends, so a step that throws must end it: nothing else would. */
-    private void run(Runnable step) {
-        lease.serial().run(() -> {
-            try {
-                step.run();
-            } catch (RuntimeException | Error failure) {
-                fail();
-                throw failure;
-            }
-        });
-    }
-
-    private void awaitEnd() {
-        schedule(leftNanos(), this::mint);
-    }
-
-    private long leftNanos() {
-        return endNanos - cluster.passedTime().notAhead();
-    }
-
-    private void schedule(long delayNanos, Runnable step) {
-        if (!over) {
-            timer = cluster.afterNanos(delayNanos, () -> run(step));
-        }
-    }
-
-    private void mint() {
-        if (over) {
-            return;
-        }
+    private void mint(HeldLease lease) {
         if (leftNanos() > 0) {
-            awaitEnd(); // the timer was early
+            next.set(leftNanos(), () -> mint(lease)); // the timer fired early
             return;
         }
         lease.mint()
-                .whenComplete((minted, failure) -> run(() -> {
-                    if (failure == null) {
-                        settle(minted);
-                    } else {
-                        tryAgain();
+                .whenComplete((minted, failure) -> caller.serial().run(() -> {
+                    if (failure == null && minted.isPresent()) {
+                        fences.complete(minted);
+                    } else if (!fences.isDone()) {
+                        long pause = nodes.timeout().toNanos() / 4;
+                        next.set(pause + timers.jitter(pause), () -> mint(lease));
                     }
                 }));
     }
 
-    private void settle(ExtensionRound.Result minted) {
-        if (over) {
-            return;
-        }
-        BitSet counted = cluster.withRightClocks(minted.agreed());
-        FencingAgreement fence = FencingAgreement.of(minted.votes(), counted);
-        FencingRound.begin(
-                cluster,
-                lease.serial(),
-                fence,
-                node -> counted.get(node) ? raise(node, fence) : null,
-                agreed -> run(() -> raised(agreed, fence)));
+    private void giveUp() {
+        fences.complete(Optional.empty());
     }
 
-    private void raised(boolean agreed, FencingAgreement fence) {
-        if (agreed) {
-            hold(fence);
-        } else {
-            tryAgain();
-        }
+    private long leftNanos() {
+        return Math.max(0, endNanos - trust.passedTime().notAhead());
     }
 
-    /** Nothing for a lease that has ended meanwhile: somebody else may have its keys. */
-    private @Nullable Command raise(int node, FencingAgreement fence) {
-        return lease.ended() != null
-                ? null
-                : cluster.command(
-                        Verb.EXTEND,
-                        lease.request().resources(),
-                        List.of(copies.token(node)),
-                        lease.leftOnNodes().toMillis(),
-                        fence.tokens());
+    /** The exception for a caller whose timeout was too short for the wait; otherwise null. */
+    @Nullable
+    TakeoverPendingException pending(Votes votes) {
+        if (!timedOut) {
+            return null;
+        }
+        Duration left = Duration.ofNanos(leftNanos());
+        return new TakeoverPendingException(
+                "acquire of " + caller.request().resources() + ": granted, but the last holder may still hold for "
+                        + left.toMillis() + " ms, which exceeds the timeout; " + reasons(votes),
+                left,
+                votes.list());
     }
 
-    private void hold(FencingAgreement fence) {
-        lease.noticeExpiry();
-        if (!over && lease.ended() == null) {
-            lease.hold(fence.tokens());
-            over = true;
-            whenOver.accept(true);
+    private String reasons(Votes votes) {
+        if (trust.rule().takeover() == Takeover.STRICT) {
+            return "takeover is strict";
         }
-    }
-
-    private void tryAgain() {
-        long pause = cluster.options().nodeTimeout().toNanos() / 4;
-        schedule(pause + cluster.randomNanos(pause), this::mint);
-    }
-
-    private void fail() {
-        if (over) {
-            return;
-        }
-        over = true;
-        if (timer != null) {
-            timer.cancel();
-        }
-        CompletableFuture<Release> gone = lease.giveBack();
-        gone.whenComplete((release, unreachable) -> whenOver.accept(false));
+        List<String> reasons = new ArrayList<>();
+        votes.each(Vote.Kind.GRANTED, (vote, node) -> {
+            String reason = trust.judge(node, vote).reason();
+            if (!reason.isEmpty()) {
+                reasons.add(vote.node() + ": " + reason);
+            }
+        });
+        return String.join("; ", reasons);
     }
 }

@@ -2,7 +2,8 @@
 package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.time.Timers;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which thread holds which resource through the lock view, and how often. A thread that ended can never unlock, so while anything
- * is held, the owners are checked from time to time. Safe for use by several threads.
+ * Counts how often each thread holds each {@link java.util.concurrent.locks.Lock}, and checks periodically for owners
+ * that have ended without unlocking. Thread-safe.
  */
 public final class ThreadHolds {
 
@@ -23,15 +24,17 @@ public final class ThreadHolds {
     /** One lease and how often its thread has locked it. */
     record Hold(Lease lease, int count) {}
 
-    private final Cluster cluster;
+    private final Timers timers;
+    private final Duration checkPeriod;
     private final Map<Key, Hold> holds = new ConcurrentHashMap<>();
     private final AtomicBoolean watching = new AtomicBoolean();
 
-    public ThreadHolds(Cluster cluster) {
-        this.cluster = cluster;
+    public ThreadHolds(Timers timers, Duration checkPeriod) {
+        this.timers = timers;
+        this.checkPeriod = checkPeriod;
     }
 
-    /** The present thread's hold, or null. */
+    /** The current thread's hold, or null. */
     @Nullable
     Hold mine(String resource) {
         return holds.get(new Key(Thread.currentThread(), resource));
@@ -50,16 +53,16 @@ public final class ThreadHolds {
     /** One timer for all holds, so that a lock costs none of its own. */
     private void watch() {
         if (!watching.get() && watching.compareAndSet(false, true)) {
-            cluster.after(cluster.options().extendPeriod(), this::look);
+            timers.after(checkPeriod.toNanos(), this::checkOwners);
         }
     }
 
-    private void look() {
+    private void checkOwners() {
         watching.set(false);
         holds.forEach((key, hold) -> {
             if (!key.thread().isAlive()) {
                 holds.remove(key);
-                leave(key, hold.lease());
+                abandon(key, hold.lease());
             }
         });
         if (!holds.isEmpty()) {
@@ -67,11 +70,11 @@ public final class ThreadHolds {
         }
     }
 
-    /** Not released: what the thread was doing may be half done, as after a crash. */
-    private static void leave(Key key, Lease lease) {
+    /** Does not release, because the thread's work may be half done, as after a crash. */
+    private static void abandon(Key key, Lease lease) {
         if (lease.isValid()) {
             LOG.warn(
-                    "Thread '{}' ended without unlocking '{}'. The engine extends the lock no longer; it is free in {} ms.",
+                    "Thread '{}' ended without unlocking '{}'. The engine no longer extends the lock; it is free in {} ms.",
                     key.thread().getName(),
                     key.resource(),
                     lease.remaining().toMillis());

@@ -16,11 +16,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 
 /**
- * The view of a resource as a {@link Lock}: thread-owned and re-entrant. Re-entry is a local count under the same lease and
- * fencing token (S-F4).
+ * A resource as a re-entrant {@link Lock}. Re-entry keeps the lease and its fencing token (S-F4).
  *
- * <p>A lock that was lost says so at the next {@code lock} or {@code unlock} of its thread, by
- * {@link LeaseLostException}: code written against {@code Lock} has no other place to learn it.
+ * <p>After a loss, the owner's next {@code lock} or {@code unlock} throws {@link LeaseLostException}, because the
+ * interface has no other way to report it.
  */
 public final class ThreadLock implements Lock {
 
@@ -57,7 +56,7 @@ public final class ThreadLock implements Lock {
     @Override
     public void lockInterruptibly() throws InterruptedException {
         while (!tryLock(LeaseRequest.FOREVER)) {
-            Thread.onSpinWait(); // not reached before the end of time; Lock has no way to say "not acquired"
+            Thread.onSpinWait(); // only after a hundred years: this method must not return without the lock
         }
     }
 

@@ -3,39 +3,31 @@ package io.camelredlock.core.internal.election;
 
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockClosedException;
-import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.internal.acquire.AcquireLoop;
 import io.camelredlock.core.internal.acquire.AttemptResult;
-import io.camelredlock.core.internal.acquire.InspectRound;
 import io.camelredlock.core.internal.acquire.LockRegistry;
 import io.camelredlock.core.internal.lease.HeldLease;
-import io.camelredlock.core.internal.round.Cluster;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Waiting;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * How one member tries to be elected, or looks on: attempts without a limit, one after the other until they are ended. Confined to the
- * {@link InlineSerialExecutor} of its election.
- */
+/** One member's attempts to become leader, or to find out who leads. Confined to the serial executor of the election. */
 public final class Campaign {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Campaign.class);
 
     private final LockRegistry registry;
     private final LeaseRequest request;
     private final InlineSerialExecutor serial;
     private final Consumer<Optional<HeldLease>> whenOver;
     private final Consumer<AttemptResult> observer;
+    private @Nullable AcquireLoop running;
 
-    private @Nullable AcquireLoop acquisition;
-    private Scheduler.@Nullable Timer backOff;
-
-    /**
-     * None under way.
-     *
-     * @param whenOver is given the lease that was won, or empty after a pause, when it is to be tried again
-     * @param observer is shown what every attempt came to
-     */
+    /** {@code whenOver} gets the lease, or empty if the attempts failed. {@code observer} sees every attempt. */
     public Campaign(
             LockRegistry registry,
             LeaseRequest request,
@@ -50,67 +42,40 @@ public final class Campaign {
     }
 
     public void compete() {
-        begin(registry.loop(request, observer));
+        follow(registry.compete(request, observer));
     }
 
-    public void lookOn() {
-        Cluster cluster = registry.cluster();
-        AcquireLoop looking = new AcquireLoop(
-                registry,
-                request,
-                (own, until, whenDone) -> InspectRound.begin(cluster, own, request, whenDone),
-                observer);
-        begin(looking.onlyLooking());
+    public void observe() {
+        follow(registry.observe(request, observer));
     }
 
-    public boolean isUnderWay() {
-        return acquisition != null;
+    public boolean isRunning() {
+        return running != null;
     }
 
-    /** Ends what is under way, and gives back what it may just have won. */
+    /** Ends the attempts and releases what they may just have won. */
     public void end() {
-        AcquireLoop trying = acquisition;
-        acquisition = null;
-        if (trying != null) {
-            trying.abort();
-        }
-        if (backOff != null) {
-            backOff.cancel();
+        AcquireLoop loop = running;
+        running = null;
+        if (loop != null) {
+            loop.abort();
         }
     }
 
-    /** After a term that failed. */
-    public void later() {
-        Cluster cluster = registry.cluster();
-        laterBy(cluster.randomNanos(cluster.options().retryJitter().toNanos()));
-    }
-
-    /** {@link #later} after a step that threw; asks nothing that may throw again. */
-    public void laterAnyway() {
-        laterBy(0);
-    }
-
-    private void laterBy(long jitterNanos) {
-        Cluster cluster = registry.cluster();
-        long pause = cluster.options().retryDelay().toNanos() + jitterNanos;
-        backOff = cluster.afterNanos(pause, () -> serial.run(() -> whenOver.accept(Optional.empty())));
-    }
-
-    private void begin(AcquireLoop next) {
-        acquisition = next;
-        next.result().whenComplete((lease, failure) -> serial.run(() -> ended(next, lease, failure)));
-        registry.begin(next);
-    }
-
-    private void ended(AcquireLoop by, @Nullable Optional<HeldLease> lease, @Nullable Throwable failure) {
-        if (acquisition != by) {
-            return; // ended meanwhile; abort gives the lease back
-        }
-        acquisition = null;
-        if (lease != null && lease.isPresent()) {
-            whenOver.accept(lease);
-        } else if (!(failure instanceof RedlockClosedException)) {
-            later(); // not expected of attempts without a limit, but an election must never end by itself
-        }
+    private void follow(AcquireLoop loop) {
+        running = loop;
+        loop.result()
+                .whenComplete((lease, failure) -> serial.run(() -> {
+                    if (running != loop) {
+                        return;
+                    }
+                    running = null;
+                    if (failure == null) {
+                        whenOver.accept(lease);
+                    } else if (!(Waiting.cause(failure) instanceof RedlockClosedException)) {
+                        LOG.warn("An attempt for {} failed; the member retries", request.resources(), failure);
+                        whenOver.accept(Optional.empty());
+                    }
+                }));
     }
 }

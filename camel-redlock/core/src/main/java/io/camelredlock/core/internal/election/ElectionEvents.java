@@ -4,54 +4,51 @@ package io.camelredlock.core.internal.election;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.ListenerCall;
-import io.camelredlock.core.internal.time.SequentialExecutor;
+import io.camelredlock.core.internal.time.ListenerQueue;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
-/** Tells the listener of one election, in order, one call at a time, on the user's threads. */
+/** Queues the events of one election for its listener. Confined to the serial executor of the election. */
 public final class ElectionEvents {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ElectionEvents.class);
-
-    private final LeaderElection election;
     private final ElectionListener listener;
-    private final SequentialExecutor calls;
+    private final ListenerQueue calls;
+    private Optional<String> announced = Optional.empty();
 
-    private Optional<String> told = Optional.empty();
+    /** Belongs to the current term. */
+    private AtomicBoolean withdrawn = new AtomicBoolean();
 
-    public ElectionEvents(LeaderElection election, ElectionListener listener, Cluster cluster) {
-        this.election = election;
+    public ElectionEvents(ElectionListener listener, ListenerQueue calls) {
         this.listener = listener;
-        this.calls = new SequentialExecutor(
-                task -> ListenerCall.make(cluster, "the election of '" + election.namespace() + "'", task));
+        this.calls = calls;
     }
 
-    public void gained() {
-        told = Optional.of(election.memberId());
-        calls.run(() -> guarded(() -> listener.gained(election)));
+    public void gained(LeaderElection election) {
+        announced = Optional.of(election.memberId());
+        AtomicBoolean isWithdrawn = withdrawn;
+        calls.add(() -> {
+            if (!isWithdrawn.get()) {
+                listener.gained(election);
+            }
+        });
     }
 
-    public void lost(Loss loss) {
-        told = Optional.empty();
-        calls.run(() -> guarded(() -> listener.lost(election, loss)));
-    }
-
-    /** To be called in the election's serial; told only if it differs from what was told before. */
-    public void leaderIs(Optional<String> leader) {
-        if (!leader.equals(told)) {
-            told = leader;
-            calls.run(() -> guarded(() -> listener.leaderChanged(election, leader)));
+    /** Ends the term. Without a loss the listener hears nothing, not even a {@link #gained} that still waits for a thread. */
+    public void ended(LeaderElection election, @Nullable Loss loss) {
+        withdrawn.set(loss == null);
+        withdrawn = new AtomicBoolean();
+        if (loss != null) {
+            announced = Optional.empty();
+            calls.add(() -> listener.lost(election, loss));
         }
     }
 
-    private void guarded(Runnable call) {
-        try {
-            call.run();
-        } catch (RuntimeException | Error theirs) {
-            LOG.error("A listener of the election of '{}' failed", election.namespace(), theirs);
+    /** Reports the leader if it has changed. */
+    public void leaderIs(LeaderElection election, Optional<String> leader) {
+        if (!leader.equals(announced)) {
+            announced = leader;
+            calls.add(() -> listener.leaderChanged(election, leader));
         }
     }
 }

@@ -1,55 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.election;
 
-import io.camelredlock.core.internal.acquire.RetryPlan;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.internal.acquire.AttemptResult;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.internal.time.Timers;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who leads, as the last votes said, for as long as that can be true: the member a quorum named, until its grant can have
- * expired. Written by one thread at a time, read by any.
- */
+/** Remembers the leader that a quorum named, until its keys can have expired. Any thread may read it. */
 public final class LeaderCache {
 
     private record Sighting(String member, long untilNanos) {}
 
-    private final Cluster cluster;
+    private final Timers timers;
+    private final RedlockOptions options;
     private volatile @Nullable Sighting sighting;
 
-    public LeaderCache(Cluster cluster) {
-        this.cluster = cluster;
+    public LeaderCache(Timers timers, RedlockOptions options) {
+        this.timers = timers;
+        this.options = options;
     }
 
     public Optional<String> get() {
         Sighting seen = sighting;
-        return seen == null || seen.untilNanos() - cluster.now() <= 0 ? Optional.empty() : Optional.of(seen.member());
+        return seen == null || seen.untilNanos() - timers.now() <= 0 ? Optional.empty() : Optional.of(seen.member());
     }
 
     public void clear() {
         sighting = null;
     }
 
-    /** Of a refused attempt. Our own former grant, not yet expired, is nobody's leadership. */
-    public void learn(Votes votes) {
-        String member = RetryPlan.holder(votes, cluster.quorum());
-        if (member != null
-                && !member.isEmpty()
-                && !member.equals(cluster.options().memberId())) {
-            sighting = new Sighting(member, cluster.now() + nanosLeft(votes, member));
-        } else if (cluster.quorum().isReachedBy(votes.spoken())) {
-            sighting = null; // a quorum spoke and named nobody
+    /** Learns from a refused attempt. Our own leftover keys do not make us the leader. */
+    public void learn(AttemptResult result) {
+        String member = result.holder();
+        if (member != null && !member.isEmpty() && !member.equals(options.memberId())) {
+            sighting = new Sighting(member, timers.now() + nanosLeft(result.votes(), member));
+        } else if (result.isAnswered()) {
+            sighting = null; // a quorum answered and named nobody
         }
     }
 
-    /** The longest time named, and that of one more attempt, which would see the leader extended. */
+    /** Adds the time for one more attempt, which will see whether the leader has extended. */
     private long nanosLeft(Votes votes, String member) {
         long millis = votes.list().stream()
                 .filter(vote -> vote.answer().holder().equals(member))
                 .mapToLong(vote -> vote.answer().remainingMillis())
                 .max()
                 .orElse(0);
-        return millis * 1_000_000 + cluster.options().nodeTimeout().toNanos();
+        return millis * 1_000_000 + options.nodeTimeout().toNanos();
     }
 }

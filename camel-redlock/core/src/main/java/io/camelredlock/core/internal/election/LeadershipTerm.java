@@ -2,12 +2,13 @@
 package io.camelredlock.core.internal.election;
 
 import io.camelredlock.core.Loss;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
-import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -18,50 +19,55 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One term of leadership: a lease with a margin (S-L4). The application's leadership ends {@code stepDownMargin} before the
- * lease's deadline; a margin once reached ends the term for good, though the lease may still be extended.
+ * One term of leadership (S-L4). It ends for good {@code stepDownMargin} before the deadline of its lease, even if an
+ * extension succeeds later. Any thread may read it; changes are confined to the serial executor of the election.
  */
 public final class LeadershipTerm {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTerm.class);
 
-    /** Leadership that would be withdrawn within this time is not announced: Camel starts a route with a delay of 1 s. */
+    /** A shorter term is extended before it is announced, because Camel starts a route with a delay of 1 s. */
     private static final Duration WORTH_ANNOUNCING = Duration.ofMillis(1500);
 
     private static final Loss MARGIN_PASSED =
             Losses.of(Loss.Reason.EXPIRED, "no extension reached a quorum before the step-down margin");
 
-    private final Cluster cluster;
+    private final RedlockOptions options;
     private final HeldLease lease;
     private final long marginNanos;
 
-    private InlineSerialExecutor serial = new InlineSerialExecutor();
-    private BiConsumer<LeadershipTerm, Loss> whenOver = (term, loss) -> {};
+    private final InlineSerialExecutor serial;
+    private final BiConsumer<LeadershipTerm, Loss> whenOver;
+    private final Alarm stepDown;
     private volatile boolean over;
     private volatile boolean announced;
     private volatile boolean leaving;
     private volatile boolean isMarginPassed;
-    private Scheduler.@Nullable Timer stepDown;
 
-    public LeadershipTerm(Cluster cluster, HeldLease lease) {
-        this.cluster = cluster;
+    public LeadershipTerm(
+            Timers timers,
+            RedlockOptions options,
+            InlineSerialExecutor serial,
+            HeldLease lease,
+            BiConsumer<LeadershipTerm, Loss> whenOver) {
+        this.options = options;
+        this.serial = serial;
+        this.whenOver = whenOver;
+        this.stepDown = new Alarm(timers, serial);
         this.lease = lease;
-        this.marginNanos = cluster.options().stepDownMargin().toNanos();
+        this.marginNanos = options.stepDownMargin().toNanos();
     }
 
-    /** Says when it is worth announcing, and when it is over, in the election's serial. */
-    public void begin(
-            InlineSerialExecutor elections, Consumer<LeadershipTerm> whenWon, BiConsumer<LeadershipTerm, Loss> ended) {
-        serial = elections;
-        whenOver = ended;
-        lease.onEnd(() -> serial.run(this::leaseEnded));
-        lease.beforeMove(this::remainingNanos);
+    /** Starts the term, and calls {@code whenWon} once enough time is left to announce it. */
+    public void begin(Consumer<LeadershipTerm> whenWon) {
+        lease.state().onEnd(loss -> serial.run(() -> end(loss)));
+        lease.state().beforeMove(this::remainingNanos);
         armStepDown();
         if (remainingNanos() >= worthAnnouncingNanos()) {
             announced = true;
             whenWon.accept(this);
         } else {
-            lease.extendAsync(lease.request().ttl())
+            lease.extension(lease.state().request().ttl())
                     .whenComplete((left, failure) -> serial.run(() -> announce(whenWon, failure)));
         }
     }
@@ -75,10 +81,9 @@ public final class LeadershipTerm {
         }
     }
 
-    /** The configured time, or half of what a fresh grant leaves if that is less. */
     private long worthAnnouncingNanos() {
-        Duration ttl = lease.request().ttl();
-        long fresh = ttl.minus(cluster.options().drift()).toNanos() - marginNanos;
+        Duration ttl = lease.state().request().ttl();
+        long fresh = ttl.minus(options.drift()).toNanos() - marginNanos;
         return Math.min(WORTH_ANNOUNCING.toNanos(), fresh / 2);
     }
 
@@ -90,12 +95,10 @@ public final class LeadershipTerm {
         return Duration.ofNanos(over ? 0 : remainingNanos());
     }
 
-    /**
-     * S-L2: whoever sees that the margin has passed ends the term, whether or not the timer has fired, so that nobody sees it come
-     * back. From any thread.
-     */
+    /** The first thread to see that the margin has passed ends the term, without waiting for the timer (S-L2). */
     private long remainingNanos() {
-        long left = lease.remainingNanos() - marginNanos; // read first: it grows only after the term was asked
+        long left = lease.state().remainingNanos()
+                - marginNanos; // every extension calls this method before it moves the deadline
         if (left <= 0 && announced && !leaving && !isMarginPassed) {
             isMarginPassed = true;
             serial.run(this::marginReached);
@@ -104,9 +107,9 @@ public final class LeadershipTerm {
     }
 
     public OptionalLong fencingToken() {
-        return lease.fences().isEmpty()
+        return lease.state().fences().isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(lease.fences().get(0));
+                : OptionalLong.of(lease.state().fences().get(0));
     }
 
     public String describe() {
@@ -114,10 +117,10 @@ public final class LeadershipTerm {
         return token.isPresent() ? "fencing token " + token.getAsLong() : "without fencing token";
     }
 
-    /** The work drains; the margin does not matter any more, only the lease does. */
+    /** Starts to drain. The term now lasts as long as the lease. */
     public void leave() {
         leaving = true;
-        cancelStepDown();
+        stepDown.cancel();
     }
 
     /** Leads again after {@link #leave}; false if the lease is gone or nearly so. */
@@ -131,10 +134,10 @@ public final class LeadershipTerm {
         return true;
     }
 
-    /** Gives the lease back; one that cannot be given back expires, as nothing extends it any more. */
+    /** Releases the lease. If that fails, the lease expires. */
     public CompletableFuture<?> release() {
         over = true;
-        cancelStepDown();
+        stepDown.cancel();
         try {
             return lease.giveBack().handle(this::warnOfFailure);
         } catch (RuntimeException | Error failure) {
@@ -145,12 +148,12 @@ public final class LeadershipTerm {
 
     public void abandon(Loss why) {
         over = true;
-        cancelStepDown();
-        lease.end(why);
+        stepDown.cancel();
+        lease.state().end(why);
     }
 
     private void armStepDown() {
-        stepDown = cluster.afterNanos(remainingNanos(), () -> serial.run(this::marginReached));
+        stepDown.set(remainingNanos(), this::marginReached);
     }
 
     private void marginReached() {
@@ -160,19 +163,12 @@ public final class LeadershipTerm {
         if (remainingNanos() > 0) {
             armStepDown(); // it was extended meanwhile
         } else {
-            Loss loss = lease.ended();
+            Loss loss = lease.state().loss();
             end(loss == null ? MARGIN_PASSED : loss);
         }
     }
 
-    private void leaseEnded() {
-        Loss loss = lease.ended();
-        if (!over && loss != null) {
-            end(loss);
-        }
-    }
-
-    /** The lease is neither extended nor released from here on: work may still be running. */
+    /** Ends the term and lets the lease expire, because work may still be running. */
     public void end(Loss loss) {
         if (!over) {
             abandon(loss);
@@ -180,17 +176,11 @@ public final class LeadershipTerm {
         }
     }
 
-    private void cancelStepDown() {
-        if (stepDown != null) {
-            stepDown.cancel();
-        }
-    }
-
     private @Nullable Void warnOfFailure(@Nullable Release release, @Nullable Throwable failure) {
         if (failure != null) {
             LOG.warn(
-                    "The {} could not be released, it expires: {}",
-                    lease.request().resources(),
+                    "The {} could not be released and will expire: {}",
+                    lease.state().request().resources(),
                     failure.getMessage());
         }
         return null;

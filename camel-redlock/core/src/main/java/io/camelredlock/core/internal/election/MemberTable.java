@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What the nodes said last of who stands there. A member is whoever stands on at least one node that answers. When none does any
- * more, what they said holds until its time is over. Used by one thread at a time.
+ * The members that each node listed last. If no node answers any more, the entries stay until they expire. Not
+ * thread-safe.
  */
 public final class MemberTable {
 
-    /** What one node said when it was looked at for that time, with the ends on the local clock. */
-    private record Page(long look, Map<String, Long> endNanos) {}
+    /** One node's answer to one refresh, with the expiries on the local clock. */
+    private record Page(long refresh, Map<String, Long> endNanos) {}
 
     private static final Page BLANK = new Page(0, Map.of());
 
@@ -26,24 +26,23 @@ public final class MemberTable {
         pages = Stream.generate(() -> BLANK).limit(nodes).toArray(Page[]::new);
     }
 
-    /** A node answered; not believed if a later look was answered already. */
-    public void answered(int node, long look, List<Answer.Member> members, long nowNanos) {
-        if (look > pages[node].look()) {
+    /** Records an answer unless the node has already answered a later refresh. */
+    public void answered(int node, long refresh, List<Answer.Member> members, long nowNanos) {
+        if (refresh > pages[node].refresh()) {
             Map<String, Long> ends = new HashMap<>();
             members.forEach(member -> ends.put(member.id(), nowNanos + member.remainingMillis() * 1_000_000));
-            pages[node] = new Page(look, Map.copyOf(ends));
+            pages[node] = new Page(refresh, Map.copyOf(ends));
         }
     }
 
-    /** The nodes had their time for this look: what those said before who said nothing now counts no more, if others did. */
-    public void settled(long look) {
-        boolean isAnswered = Stream.of(pages).anyMatch(page -> page.look() >= look);
+    /** Drops the entries of nodes that missed this refresh, unless all of them missed it. */
+    public void settled(long refresh) {
+        boolean isAnswered = Stream.of(pages).anyMatch(page -> page.refresh() >= refresh);
         for (int node = 0; isAnswered && node < pages.length; node++) {
-            pages[node] = pages[node].look() >= look ? pages[node] : BLANK;
+            pages[node] = pages[node].refresh() >= refresh ? pages[node] : BLANK;
         }
     }
 
-    /** Who stands now. */
     public SortedSet<String> at(long nowNanos) {
         SortedSet<String> members = new TreeSet<>();
         for (Page page : pages) {
@@ -56,7 +55,7 @@ public final class MemberTable {
         return members;
     }
 
-    /** When the next of them may be gone, from now on; a long time if there is none. */
+    /** The time until the next entry expires, or {@link Long#MAX_VALUE}. */
     public long nanosToNextEnd(long nowNanos) {
         return Stream.of(pages)
                 .flatMap(page -> page.endNanos().values().stream())

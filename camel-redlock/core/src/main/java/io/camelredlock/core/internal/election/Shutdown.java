@@ -2,12 +2,9 @@
 package io.camelredlock.core.internal.election;
 
 import io.camelredlock.core.LeaderElection;
-import io.camelredlock.core.Loss;
-import io.camelredlock.core.Node;
-import io.camelredlock.core.internal.acquire.LockRegistry;
-import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.Waiting;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.time.Guard;
+import io.camelredlock.core.internal.time.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,90 +19,61 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How an engine ends: what waits is told, what is held is released, then the nodes are left. Safe for use by several threads. */
+/** Closes an engine: ends elections and acquisitions, releases the leases, and disconnects. Thread-safe. */
 public final class Shutdown {
 
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
-    /** An attempt under way, its release, and time for a busy machine. */
+    /** Time for a running attempt and its release, on a busy machine. */
     private static final int ROUNDS = 4;
 
-    private static final Duration LEAST = Duration.ofSeconds(1);
-
-    private final Cluster cluster;
-    private final LockRegistry registry;
-    private final Supplier<CompletableFuture<Void>> leaveMembers;
+    private final Supplier<CompletableFuture<Void>> closeRest;
     private final Function<LeaderElection, CompletionStage<Void>> closeElection;
-    /** Those that do something are kept by what they do. */
-    private final Set<LeaderElection> elections = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** Weak, because the timers and attempts of a running election keep it alive. */
+    private final Set<LeaderElection> elections =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
     public Shutdown(
-            Cluster cluster,
-            LockRegistry registry,
-            Supplier<CompletableFuture<Void>> leaveMembers,
-            Function<LeaderElection, CompletionStage<Void>> closeElection) {
+            Function<LeaderElection, CompletionStage<Void>> closeElection,
+            Supplier<CompletableFuture<Void>> closeRest) {
         this.closeElection = closeElection;
-        this.cluster = cluster;
-        this.registry = registry;
-        this.leaveMembers = leaveMembers;
+        this.closeRest = closeRest;
     }
 
-    /** The election ends with the engine. */
+    /** Ends the election with the engine. */
     public LeaderElection include(LeaderElection election) {
-        synchronized (elections) {
-            elections.add(election);
-        }
+        elections.add(election);
         return election;
     }
 
-    /** Begins to end all that goes on; completes when it is given back. */
+    /** Starts to close; completes when everything is released. */
     public CompletableFuture<Void> begin() {
         if (begun.compareAndSet(false, true)) {
             List<CompletableFuture<?>> ends = new ArrayList<>();
-            synchronized (elections) {
-                elections.forEach(
-                        election -> ends.add(closeElection.apply(election).toCompletableFuture()));
-            }
-            ends.add(leaveMembers.get());
-            ends.add(registry.close());
-            registry.leases().forEach(lease -> {
-                lease.end(Losses.of(Loss.Reason.CLOSED, "the engine was closed"));
-                ends.add(lease.giveBack());
-            });
-            ends.addAll(cluster.releases());
+            elections.forEach(election -> ends.add(closeElection.apply(election).toCompletableFuture()));
+            ends.add(closeRest.get());
             CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, unreachable) -> released.complete(null));
         }
         return released;
     }
 
-    /** Ends it all, on this thread: a node that is closed waits for its own, which may have brought the last vote. */
-    public void run() {
+    /** Waits and disconnects on this thread: the timer thread may be gone, and a node cannot be closed from its own thread. */
+    public void run(NodeGroup nodes, Runnable whenClosed) {
         try {
-            if (!Waiting.atMost(patience(), begin())) {
-                LOG.warn("Not all could be released: nodes are silent, and no timer ends the waiting for them, as the"
-                        + " scheduler was shut down before the engine. What is left expires by itself.");
+            Duration patience =
+                    Duration.ofMillis(Math.max(1_000, ROUNDS * nodes.timeout().toMillis()));
+            if (!Waiting.atMost(patience, begin())) {
+                LOG.warn("The engine could not release every lease before it closed; the keys will expire."
+                        + " Check that the nodes answer, and close the engine before its scheduler.");
             }
         } finally {
-            cluster.nodes().forEach(Shutdown::disconnect);
-            cluster.environment().whenClosed().run();
+            nodes.all().forEach(node -> Guard.run(node::close, "Node {} could not be disconnected", node.name()));
+            whenClosed.run();
         }
-    }
-
-    private static void disconnect(Node node) {
-        try {
-            node.close();
-        } catch (RuntimeException | Error failure) { // the others must be disconnected all the same
-            LOG.warn("Node {} could not be disconnected", node.name(), failure);
-        }
-    }
-
-    /** Not by a timer of the engine, whose threads may be gone. */
-    private Duration patience() {
-        Duration rounds = cluster.options().nodeTimeout().multipliedBy(ROUNDS);
-        return rounds.compareTo(LEAST) > 0 ? rounds : LEAST;
     }
 }

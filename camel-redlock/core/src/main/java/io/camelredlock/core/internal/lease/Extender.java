@@ -1,40 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
-import io.camelredlock.core.Incarnation;
-import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Loss;
-import io.camelredlock.core.Token;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Verb;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.OptionRules;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * When one lease is extended: as asked, and by itself on a schedule; one round at a time (S-E, S-L3). Confined to the
- * {@link InlineSerialExecutor} of its lease.
- */
-public final class Extender {
+/** Runs the extension rounds of one lease, one at a time (S-E, S-L3). Confined to the serial executor of the lease. */
+final class Extender {
 
-    /** Long enough for a lock that is held for moments only to be released before; short enough to lose nobody. */
-    private static final Duration SOON = Duration.ofMillis(20);
-
-    /**
-     * A round that is to come.
-     *
-     * @param ttl null: what the engine's own rounds ask for when it begins
-     * @param result null: nobody waits for it
-     */
-    private record Wanted(
+    /** A queued round. Without a ttl it takes that of the schedule; without a result nobody waits for it. */
+    private record Queued(
             Verb verb, @Nullable Duration ttl, @Nullable CompletableFuture<ExtensionRound.Result> result) {
-
         void complete(ExtensionRound.Result extended) {
             if (result != null) {
                 result.complete(extended);
@@ -48,177 +34,115 @@ public final class Extender {
         }
     }
 
-    private final Cluster cluster;
-    private final HeldLease lease;
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
+    private final LeaseState lease;
     private final LeaseCopies copies;
+    private final ExtensionSchedule schedule;
     private final Healer healer;
-    private final ExtensionTimer next;
-    private final Queue<Wanted> wanted = new ArrayDeque<>();
-
-    private boolean keeping;
-    private long holdUntil;
+    private final Queue<Queued> queue = new ArrayDeque<>(1);
     private boolean busy;
-    private boolean hasBegun;
-    private boolean heldOut;
+    private boolean hasExtended;
 
-    Extender(Cluster cluster, HeldLease lease, LeaseCopies copies) {
-        this.cluster = cluster;
+    Extender(NodeGroup nodes, NodeTrust trust, Timers timers, RedlockOptions options, LeaseState lease) {
+        this.nodes = nodes;
+        this.trust = trust;
         this.lease = lease;
-        this.copies = copies;
-        this.healer = new Healer(cluster, lease, copies, this::extendNow);
-        this.next = new ExtensionTimer(cluster, lease.serial());
+        this.copies = lease.copies();
+        this.schedule = new ExtensionSchedule(timers, options, lease);
+        this.healer = new Healer(nodes, trust, timers, lease, this::extendNow);
     }
 
-    /** From now on as requested. */
-    void begin() {
-        keeping = false;
-        holdUntil = cluster.nowNotAhead() + lease.request().maxHold().toNanos();
-        next.cancel();
-        if (isAutomatic()) {
-            schedule(soon(), this::strengthen);
-        } else if (copies.hasProvisional()) {
+    /** Follows the request from now on. */
+    void start() {
+        schedule.restart(lease.request().autoExtend(), lease.request().maxHold());
+        if (schedule.isAutomatic()) {
+            schedule.soon(this::strengthen);
+        } else if (copies.awaitsConfirmation()) {
             extendSoon();
         }
     }
 
-    /** S-A3: what is held for long does not stay on just a quorum until its first extension, because other nodes refused at first. */
+    /** Extends without limit until {@link #start}. */
+    void keepAlive() {
+        schedule.restart(true, LeaseRequest.FOREVER);
+        schedule.afterPeriod(this::extendNow);
+    }
+
+    /** A long-held lease does not stay on a bare quorum until its first regular extension (S-A3). */
     private void strengthen() {
         if (copies.isWhole()) {
-            goOn();
+            schedule.afterPeriod(this::extendNow);
         } else {
             extendNow();
         }
     }
 
-    /** Extends by itself until {@link #begin}, for as long as it takes. */
-    void keep() {
-        keeping = true;
-        holdUntil = cluster.nowNotAhead() + LeaseRequest.FOREVER.toNanos();
-        goOn();
-    }
-
-    private void goOn() {
-        if (isAutomatic()) {
-            schedule(next.period(lease.asked(), lease.leftOnNodes()), this::extendNow);
-        }
-    }
-
-    private Duration soon() {
-        return cluster.grid().compareTo(SOON) < 0 ? cluster.grid() : SOON;
-    }
-
-    private boolean isAutomatic() {
-        return keeping || lease.request().autoExtend();
-    }
-
     void stop() {
-        next.cancel();
-        wanted.forEach(this::refuse);
-        wanted.clear();
+        schedule.cancel();
+        queue.forEach(round -> round.fail(lease::lostException));
+        queue.clear();
     }
 
-    /** Asks for an extension; the future completes when a round decided it. */
-    CompletableFuture<Duration> extend(Duration ttl) {
-        cluster.checkTtl(ttl);
-        CompletableFuture<ExtensionRound.Result> result = new CompletableFuture<>();
-        lease.serial().run(() -> enqueue(new Wanted(Verb.EXTEND, ttl, result)));
-        return result.thenApply(extended -> lease.remaining());
-    }
-
-    /** Extends for the last time and ends the lease here; what comes out is for who adopts it (S-O). */
-    CompletableFuture<String> handOver(Duration ttl) {
-        cluster.checkTtl(ttl);
-        CompletableFuture<ExtensionRound.Result> result = new CompletableFuture<>();
-        CompletableFuture<String> handover =
-                result.thenApply(extended -> handedOver().encode());
-        lease.serial().run(() -> enqueue(new Wanted(Verb.EXTEND, ttl, result)));
-        return handover;
-    }
-
-    private Handover handedOver() {
-        lease.end(Losses.of(Loss.Reason.HANDED_OVER, ""));
-        Loss ended = lease.ended();
-        if (ended != null && ended.reason() != Loss.Reason.HANDED_OVER) { // a release came first, on another thread
-            throw new LeaseLostException(lease.resources(), ended);
+    /** Queues a round, from any thread. {@code then} runs in the serial executor right after the round has succeeded. */
+    <T> CompletableFuture<T> submit(Verb verb, @Nullable Duration ttl, Function<ExtensionRound.Result, T> then) {
+        if (ttl != null) {
+            nodes.checkTtl(ttl);
         }
-        return copies.handover(cluster, lease);
-    }
-
-    /** Extends and mints; the future completes when a round decided it. */
-    CompletableFuture<ExtensionRound.Result> mint() {
-        CompletableFuture<ExtensionRound.Result> result = new CompletableFuture<>();
-        lease.serial().run(() -> enqueue(new Wanted(Verb.MINT, null, result)));
+        CompletableFuture<ExtensionRound.Result> extended = new CompletableFuture<>();
+        CompletableFuture<T> result = extended.thenApply(then);
+        lease.serial().run(() -> enqueue(new Queued(verb, ttl, extended)));
         return result;
     }
 
-    /**
-     * S-A3: a node granted late. If it was missing in a round that has begun, or does not count yet, it needs another one: at once for
-     * what is held for long, as nothing would be saved by letting that stand on just a quorum meanwhile.
-     */
-    void joined(int node, Token under, Incarnation memory, boolean isProof) {
-        copies.joined(node, under, memory, isProof);
-        if (hasBegun || copies.hasProvisional()) {
-            schedule(isAutomatic() ? Duration.ZERO : soon(), this::extendNow);
+    Duration ttlAdding(Duration added) {
+        return schedule.ttlAdding(added);
+    }
+
+    /** A late grant needs another round if it missed one or does not count yet (S-A3). */
+    void nodeJoined() {
+        if (!hasExtended && !copies.awaitsConfirmation()) {
+            return;
+        }
+        if (schedule.isAutomatic()) {
+            schedule.after(0, this::extendNow);
+        } else {
+            extendSoon();
         }
     }
 
-    /** A node may have lost the keys: the sooner it is healed, the less the others matter. */
     void extendSoon() {
-        schedule(soon(), this::extendNow);
+        schedule.soon(this::extendNow);
     }
 
-    /** A step failed: what it should have begun or planned is made up for. */
+    /** Starts or schedules whatever a step that threw may have left out. */
     void recover() {
         proceed();
-        retry();
-    }
-
-    /** Why the lease is over when its deadline passed. */
-    Loss expiry() {
-        return heldOut
-                ? Losses.of(
-                        Loss.Reason.HELD_TOO_LONG, "maxHold " + lease.request().maxHold())
-                : Losses.of(Loss.Reason.EXPIRED, "no extension reached a quorum before the deadline");
+        schedule.afterFailure(this::extendNow);
     }
 
     private void extendNow() {
-        Duration ttl = ownTtl();
-        if (lease.ended() == null && ttl.toMillis() > lease.drift().toMillis()) {
-            enqueue(new Wanted(Verb.EXTEND, ttl, null));
+        Duration ttl = schedule.ttl();
+        if (!lease.hasEnded() && ttl.toMillis() > lease.validity().drift().toMillis()) {
+            enqueue(new Queued(Verb.EXTEND, ttl, null));
         }
     }
 
     private void repair() {
         boolean healing = healer.heal();
-        if (!healing && copies.hasProvisional() && !isAutomatic()) {
-            // no other round would come by itself to make them full
-            schedule(cluster.options().nodeTimeout(), this::extendNow);
+        if (!healing && copies.awaitsConfirmation() && !schedule.isAutomatic()) {
+            schedule.after(nodes.timeout().toNanos(), this::extendNow); // no regular round will confirm them
         }
     }
 
-    /**
-     * What the engine's own rounds ask for: what is left, so that healing does not prolong a lease; of one that is extended
-     * automatically at least the ttl of the request, within {@code maxHold}. Never less than was asked for last.
-     */
-    private Duration ownTtl() {
-        long left = lease.leftOnNodes().toNanos();
-        if (!isAutomatic()) {
-            return Duration.ofNanos(left);
-        }
-        long ttl = lease.request().ttl().toNanos();
-        long allowed = holdUntil - cluster.nowNotAhead() + lease.drift().toNanos();
-        heldOut = allowed <= ttl;
-        return Duration.ofNanos(Math.min(Math.max(ttl, left), allowed));
-    }
-
-    private void enqueue(Wanted round) {
-        wanted.add(round);
+    private void enqueue(Queued round) {
+        queue.add(round);
         proceed();
     }
 
     private void proceed() {
-        while (!busy && !wanted.isEmpty()) {
-            Wanted first = wanted.remove();
+        while (!busy && !queue.isEmpty()) {
+            Queued first = queue.remove();
             try {
                 begin(first);
             } catch (RuntimeException | Error failure) {
@@ -228,63 +152,34 @@ public final class Extender {
         }
     }
 
-    private void begin(Wanted round) {
-        lease.noticeExpiry();
-        if (lease.ended() != null) {
-            refuse(round);
+    private void begin(Queued round) {
+        if (!lease.isValid()) {
+            round.fail(lease::lostException);
             return;
         }
-        hasBegun = true;
-        next.cancel();
-        Duration ttl = round.ttl() == null ? ownTtl() : round.ttl();
-        new ExtensionRound(cluster, lease, copies, round.verb(), ttl)
-                .begin(result -> finish(round, result), this::repair);
-        busy = true; // last: a round that has begun ends whatever happens
+        hasExtended = true;
+        schedule.cancel();
+        Duration ttl = round.ttl() == null ? schedule.ttl() : round.ttl();
+        new ExtensionRound(nodes, trust, lease, result -> finish(round, result), this::repair).begin(round.verb(), ttl);
+        busy = true; // set last, because only a round that has started is sure to end
     }
 
-    private void finish(Wanted done, ExtensionRound.Result result) {
+    private void finish(Queued round, ExtensionRound.Result result) {
         busy = false;
         switch (result.verdict()) {
             case EXTENDED -> {
-                done.complete(result);
-                goOn();
+                round.complete(result);
+                schedule.afterPeriod(this::extendNow);
             }
             case LOST -> {
-                lease.end(result.loss());
-                refuse(done);
+                lease.end(Losses.refused(result.votes()));
+                round.fail(lease::lostException);
             }
             default -> {
-                done.fail(() -> result.unreachable(lease.resources()));
-                retry();
+                round.fail(() -> result.unreachable(lease.names(), nodes.quorum()));
+                schedule.afterFailure(this::extendNow);
             }
         }
         proceed();
-    }
-
-    private void refuse(Wanted refused) {
-        Loss loss = lease.ended();
-        Loss told = loss == null ? Losses.of(Loss.Reason.RELEASED, "") : loss;
-        refused.fail(() -> new LeaseLostException(lease.resources(), told));
-    }
-
-    /** S-L3: unknown is tried again until the deadline. */
-    private void retry() {
-        if (isAutomatic()) {
-            long pause = cluster.options().nodeTimeout().toNanos() / 4;
-            schedule(Duration.ofNanos(pause + cluster.randomNanos(pause)), this::extendNow);
-        }
-    }
-
-    private void schedule(Duration delay, Runnable step) {
-        if (lease.ended() == null) {
-            next.schedule(delay, step);
-        }
-    }
-
-    /** Extends by so much more than the nodes still keep the grant. */
-    CompletableFuture<Duration> extendBy(Duration added) {
-        OptionRules.atLeast("added", added, Duration.ofMillis(1));
-        OptionRules.atMost("added", added, "maxTtl", cluster.options().maxTtl());
-        return extend(lease.remaining().plus(lease.drift()).plus(added));
     }
 }

@@ -1,166 +1,124 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Loss;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.takeover.Quorum;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
-import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One extension round of one lease (S-E1, S-E2): asks every node that has the keys, counts those that were full when it
- * began, and moves the deadline from the start of this very round. Confined to the {@link InlineSerialExecutor} of its lease.
+ * One extension of one lease (S-E1, S-E2). It asks every node that has the keys, counts those that were full at its start, and
+ * measures the new deadline from that start. Confined to the serial executor of the lease.
  */
-public final class ExtensionRound implements Round.Course {
+final class ExtensionRound implements Round.Course {
 
-    /** What it came to, with the votes behind it. */
-    public record Result(ExtensionVerdict.Verdict verdict, Votes votes, BitSet agreed, Quorum quorum) {
+    /** The verdict, the votes, and the nodes that agreed and counted. */
+    record Result(ExtensionVerdict.Verdict verdict, Votes votes, BitSet agreed) {
 
-        Loss loss() {
-            return Losses.refused(votes);
-        }
-
-        QuorumUnreachableException unreachable(List<String> resources) {
-            return QuorumFailure.of("extension of " + resources, quorum, votes.list(), early());
-        }
-
-        /** Which nodes agreed in vain: otherwise it looks as if there had been a quorum. */
-        private String early() {
-            BitSet early = votes.granted();
-            early.andNot(agreed);
-            String names = early.stream()
-                    .mapToObj(votes::of)
-                    .filter(Objects::nonNull)
-                    .map(Vote::node)
-                    .collect(Collectors.joining(" and "));
-            return names.isEmpty()
-                    ? ""
-                    : "; " + names + " got the keys again just now and will count from the next extension on";
+        /** Names the nodes that agreed without counting, because the votes would look like a quorum otherwise. */
+        QuorumUnreachableException unreachable(List<String> resources, Quorum quorum) {
+            List<String> uncounted = new ArrayList<>();
+            votes.each(Vote.Kind.GRANTED, (vote, node) -> {
+                if (!agreed.get(node)) {
+                    uncounted.add(vote.node());
+                }
+            });
+            String note = "; " + String.join(" and ", uncounted)
+                    + " got the keys again just now and will count from the next extension on";
+            return QuorumFailure.of("extension of " + resources, quorum, votes.list(), uncounted.isEmpty() ? "" : note);
         }
     }
 
-    private final Cluster cluster;
-    private final HeldLease lease;
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
+    private final LeaseState lease;
     private final LeaseCopies copies;
-    private final Verb verb;
-    private final List<Long> numbers;
-    private final Validity validity;
-    private final long start;
+    private final Consumer<Result> whenDecided;
+    private final Runnable repair;
     private final long joinsBefore;
-    private final ExtensionVerdict extension;
+    private final ExtensionVerdict counting;
+    private ExtensionVerdict.Verdict verdict = ExtensionVerdict.Verdict.UNKNOWN;
+    private long deadline;
 
-    private Consumer<Result> whenDecided = result -> {};
-    private Runnable whenRepairable = () -> {};
-    private ExtensionVerdict.Verdict verdict = ExtensionVerdict.Verdict.OPEN;
-
-    ExtensionRound(Cluster cluster, HeldLease lease, LeaseCopies copies, Verb verb, Duration ttl) {
-        this.cluster = cluster;
+    /** {@code repair} runs when all votes of a successful round have arrived or timed out. */
+    ExtensionRound(NodeGroup nodes, NodeTrust trust, LeaseState lease, Consumer<Result> whenDecided, Runnable repair) {
+        this.nodes = nodes;
+        this.trust = trust;
         this.lease = lease;
-        this.copies = copies;
-        this.verb = verb;
-        this.numbers = verb == Verb.MINT ? cluster.proposals(lease.resources().size()) : lease.fences();
-        this.validity = cluster.validity(Duration.ofMillis(ttl.toMillis()));
-        this.start = cluster.nowNotAhead();
+        this.copies = lease.copies();
+        this.whenDecided = whenDecided;
+        this.repair = repair;
         this.joinsBefore = copies.joins();
-        this.extension = new ExtensionVerdict(copies.full(), cluster.quorum());
+        this.counting = new ExtensionVerdict(copies.full(), nodes.quorum());
     }
 
-    /**
-     * Asks.
-     *
-     * @param decided is told the verdict once
-     * @param repairable is called when all votes of a successful round are in or overdue
-     */
-    void begin(Consumer<Result> decided, Runnable repairable) {
-        whenDecided = decided;
-        whenRepairable = repairable;
-        lease.ask(validity.ttl());
-        // a shorter ttl takes effect before its first byte is sent: some node may obey though its answer is lost
-        lease.moveDeadline(Validity.earlier(lease.deadline(), validity.deadline(start)));
-        Round.begin(cluster, lease.serial(), timeout(), this::command, this);
-    }
-
-    private Duration timeout() {
-        Duration tenth = Duration.ofMillis(lease.request().ttl().toMillis() / 10);
-        Duration vote = cluster.options().nodeTimeout();
-        return tenth.compareTo(vote) > 0 ? tenth : vote;
-    }
-
-    /** Nothing once the lease has ended: whoever adopted it, or has it next, must not find the keys prolonged. */
-    private @Nullable Command command(int node) {
-        if (!copies.isPresent(node) || lease.ended() != null) {
-            return null;
-        }
-        return cluster.command(
-                verb,
-                lease.request().resources(),
-                List.of(copies.token(node)),
-                validity.ttl().toMillis(),
-                numbers);
+    void begin(Verb verb, Duration ttl) {
+        List<Long> fences = verb == Verb.MINT ? trust.proposeFences(lease.request()) : lease.fences();
+        deadline = lease.startExtension(trust.validity(Duration.ofMillis(ttl.toMillis())));
+        Duration timeout = Duration.ofNanos(
+                Math.max(lease.request().ttl().toNanos() / 10, nodes.timeout().toNanos()));
+        new Round(nodes, lease.serial(), this).ask(timeout, node -> lease.command(nodes, node, verb, ttl, fences));
     }
 
     @Override
     public Vote judged(int node, Vote vote) {
-        return copies.judged(node, vote, cluster.memoryShown(vote.answer()));
+        return copies.judged(node, vote, trust.incarnation(vote));
     }
 
     @Override
-    public boolean isDecided(Votes now) {
-        return extension.verdict(now) != ExtensionVerdict.Verdict.OPEN;
+    public boolean isDecided(Votes votes) {
+        return counting.verdict(votes) != ExtensionVerdict.Verdict.OPEN;
     }
 
     @Override
-    public void decided(Votes now) {
-        BitSet agreed = extension.agreed(now);
-        ExtensionVerdict.Verdict told =
-                ExtensionVerdict.Verdict.UNKNOWN; // which it remains if the clock cannot be read
+    public void decided(Votes votes) {
+        BitSet agreed = counting.agreed(votes);
         try {
-            told = conclude(now);
+            verdict = conclude(votes, agreed);
         } finally {
-            whenDecided.accept(new Result(told, now, agreed, cluster.quorum()));
+            whenDecided.accept(new Result(verdict, votes, agreed));
         }
     }
 
-    private ExtensionVerdict.Verdict conclude(Votes now) {
-        lease.noticeExpiry(); // a success that comes after the old deadline is none (S-L2)
-        if (lease.ended() != null) {
-            return ExtensionVerdict.Verdict.LOST;
+    private ExtensionVerdict.Verdict conclude(Votes votes, BitSet agreed) {
+        if (!lease.isValid()) {
+            return ExtensionVerdict.Verdict.LOST; // a quorum after the old deadline is too late (S-L2)
         }
-        verdict = extension.verdict(now);
-        if (verdict == ExtensionVerdict.Verdict.EXTENDED) {
-            long extended = Validity.later(lease.deadline(), validity.deadline(start));
-            lease.moveDeadline(
-                    Validity.later(lease.deadline(), cluster.mandates().limit(extended, now, extension.agreed(now))));
-            promote(now);
+        ExtensionVerdict.Verdict counted = counting.verdict(votes);
+        if (counted == ExtensionVerdict.Verdict.EXTENDED) {
+            lease.extendTo(trust.mandates().limit(deadline, votes, agreed));
+            votes.each(Vote.Kind.GRANTED, this::confirm);
         }
-        return verdict;
+        return counted;
     }
 
-    private void promote(Votes now) {
-        now.each(Vote.Kind.GRANTED, node -> copies.agreed(node, joinsBefore));
+    /** A promoted master does not count while the master that it replaced may still vote for others. */
+    private void confirm(Vote grant, int node) {
+        if (copies.wasProvisional(node, joinsBefore)) {
+            if (trust.judge(node, grant).predecessorEndNanos().isEmpty()) {
+                copies.promote(node);
+            } else {
+                copies.defer(node);
+            }
+        }
     }
 
     @Override
-    public void settled(Votes now) {
-        if (verdict != ExtensionVerdict.Verdict.EXTENDED || lease.ended() != null) {
-            return;
+    public void settled(Votes votes) {
+        if (verdict == ExtensionVerdict.Verdict.EXTENDED && !lease.hasEnded()) {
+            votes.each(Vote.Kind.LOST, (vote, node) -> copies.missing(node));
+            votes.each(Vote.Kind.GRANTED, this::confirm);
+            repair.run();
         }
-        now.each(Vote.Kind.LOST, copies::missing);
-        promote(now);
-        whenRepairable.run();
     }
 }

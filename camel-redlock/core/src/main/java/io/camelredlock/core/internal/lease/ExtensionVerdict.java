@@ -7,22 +7,22 @@ import io.camelredlock.core.internal.takeover.Quorum;
 import java.util.BitSet;
 
 /**
- * What the votes of an extension round amount to (S-E2). Only nodes that were full when it began count. Pure.
+ * Counts the votes of an extension (S-E2). Pure.
  *
- * @param full the nodes that count
- * @param quorum how many of them are needed
+ * @param full the nodes that count: those that were full when the round started
+ * @param quorum how many of them must agree
  */
 public record ExtensionVerdict(BitSet full, Quorum quorum) {
 
-    /** The three answers, and that it is too early to say. */
+    /** The state of the count. */
     public enum Verdict {
         /** A quorum agreed. */
         EXTENDED,
-        /** So many said no that no quorum is left: the lease is lost, now. */
+        /** Too many nodes refused, so the lease is lost. */
         LOST,
-        /** Too few said anything; the old deadline still holds, and it can be tried again. */
+        /** Too few nodes answered. The old deadline stays, and the engine may retry. */
         UNKNOWN,
-        /** Votes are still out that may decide it. */
+        /** Missing votes may still decide the round. */
         OPEN
     }
 

@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * A lease on its way to another process (S-O), as a string that any message header can carry. Who has the string can take the
- * lease over, once: it is as secret as the lease.
+ * A lease on its way to another process (S-O), and its encoding as a string. The string is secret: it contains the
+ * tokens.
  *
- * @param resources what is held, with the fencing token of each, if there are any
- * @param ttlMillis the time to live the lease was acquired for
- * @param nodes what the nodes know the lease by
+ * @param resources the resources with their fencing tokens
+ * @param ttlMillis the original ttl of the lease
+ * @param nodes each node's part in the lease
  */
 public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) {
 
-    /** Begins every such string, and says how to read the rest. */
+    /** Names the version of the format. */
     private static final String PREFIX = "redlock1.";
 
     /** One resource of the lease. */
@@ -40,21 +40,21 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
      * One node's part in the lease.
      *
      * @param node its name
-     * @param lists which of the giver's lists it is in (S-N3): 1 the first, 2 the second, 3 both
+     * @param lists the giver's lists that contain it (S-N3): 1 the first, 2 the second, 3 both
      * @param isFull whether its vote counts
-     * @param memory the memory it had when it got the keys
-     * @param tokens those it was ever sent, the present one last
+     * @param incarnation the data set that got the keys
+     * @param tokens all tokens sent to it, the current one last
      */
-    public record Share(String node, int lists, boolean isFull, Incarnation memory, List<Token> tokens) {
+    public record Share(String node, int lists, boolean isFull, Incarnation incarnation, List<Token> tokens) {
 
         public Share {
             tokens = List.copyOf(tokens);
         }
 
-        /** Whether the node kept the keys if it shows that memory now. A classic engine knows of none, as giver and as adopter. */
+        /** Whether the node still has the data set that got the keys. A classic giver or adopter does not check that. */
         public boolean isKeptIn(Incarnation shown) {
-            boolean isClassic = isFull && memory.equals(Incarnation.UNKNOWN) || shown.equals(Incarnation.UNKNOWN);
-            return isClassic || Incarnations.isContinuedBy(memory, shown);
+            boolean isClassic = isFull && incarnation.equals(Incarnation.UNKNOWN) || shown.equals(Incarnation.UNKNOWN);
+            return isClassic || Incarnations.isContinuedBy(incarnation, shown);
         }
     }
 
@@ -63,7 +63,7 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
         nodes = List.copyOf(nodes);
     }
 
-    /** That node's part; nothing if the giver did not know it. */
+    /** Returns the node's part, which is empty if the giver did not know the node. */
     public Share share(String node) {
         return nodes.stream()
                 .filter(share -> share.node().equals(node))
@@ -109,9 +109,9 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
             out.writeUTF(share.node());
             out.writeByte(share.lists());
             out.writeBoolean(share.isFull());
-            out.writeUTF(share.memory().marker());
-            out.writeUTF(share.memory().runId());
-            out.writeUTF(share.memory().replicationId());
+            out.writeUTF(share.incarnation().marker());
+            out.writeUTF(share.incarnation().runId());
+            out.writeUTF(share.incarnation().replicationId());
             out.writeShort(share.tokens().size());
             for (Token token : share.tokens()) {
                 out.writeUTF(token.value());
@@ -120,9 +120,9 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
     }
 
     /**
-     * Reads what {@link #encode} wrote.
+     * Parses the result of {@link #encode}.
      *
-     * @throws IllegalArgumentException if it is something else; the message does not repeat it
+     * @throws IllegalArgumentException for any other text; the message does not repeat the text
      */
     public static Handover decode(String text) {
         String trimmed = text.strip();
@@ -138,7 +138,7 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
                 return read;
             }
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException damaged) {
-            // said below, without what was in it
+            // Reported below, without the secret content.
         }
         throw new IllegalArgumentException("the hand-over string is damaged: something on its way changed or cut it");
     }
@@ -152,12 +152,12 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
         }
         List<Share> nodes = new ArrayList<>();
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            nodes.add(new Share(in.readUTF(), in.readUnsignedByte(), in.readBoolean(), memory(in), tokens(in)));
+            nodes.add(new Share(in.readUTF(), in.readUnsignedByte(), in.readBoolean(), incarnation(in), tokens(in)));
         }
         return new Handover(resources, ttlMillis, nodes);
     }
 
-    private static Incarnation memory(DataInputStream in) throws IOException {
+    private static Incarnation incarnation(DataInputStream in) throws IOException {
         return new Incarnation(in.readUTF(), in.readUTF(), in.readUTF());
     }
 
@@ -179,13 +179,12 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
         return (int) sum.getValue();
     }
 
-    /** Without tokens. */
+    /** Leaves out the secret tokens. */
     @Override
     public String toString() {
         return "hand-over of " + names();
     }
 
-    /** The time to live the lease was acquired for. */
     public Duration ttl() {
         return Duration.ofMillis(ttlMillis);
     }

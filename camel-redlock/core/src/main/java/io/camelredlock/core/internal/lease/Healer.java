@@ -5,122 +5,106 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives nodes that lost the keys of a lease them back while a quorum is ours (S-H): under a fresh token, so that an old
- * value that reappears never counts, and as provisional nodes, which a later round makes full. Confined to the
- * {@link InlineSerialExecutor} of its lease.
+ * Restores the keys of a lease on nodes that lost them (S-H). Each such node gets a fresh token, so that an old value that
+ * reappears never counts, and stays provisional until a later round. Confined to the serial executor of the lease.
  */
-public final class Healer {
+final class Healer {
 
-    private final Cluster cluster;
-    private final HeldLease lease;
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
+    private final Timers timers;
+    private final LeaseState lease;
     private final LeaseCopies copies;
-    private final Runnable promote;
-
+    private final Runnable confirm;
     private boolean busy;
-    private long nextNanos;
     private boolean healedBefore;
+    private long nextNanos;
 
-    /** {@code promote} begins the round that makes provisional nodes full. */
-    Healer(Cluster cluster, HeldLease lease, LeaseCopies copies, Runnable promote) {
-        this.cluster = cluster;
+    /** {@code confirm} starts the round that makes provisional nodes full. */
+    Healer(NodeGroup nodes, NodeTrust trust, Timers timers, LeaseState lease, Runnable confirm) {
+        this.nodes = nodes;
+        this.trust = trust;
+        this.timers = timers;
         this.lease = lease;
-        this.copies = copies;
-        this.promote = promote;
+        this.copies = lease.copies();
+        this.confirm = confirm;
     }
 
-    /**
-     * To be called after a successful round; does nothing if every node is full or a heal just was.
-     *
-     * @return whether a heal is under way
-     */
+    /** Heals after a successful extension, at most once per node timeout. Returns whether a heal is running. */
     boolean heal() {
-        boolean tooSoon = healedBefore && nextNanos - cluster.now() > 0;
-        if (busy || tooSoon || lease.ended() != null || copies.isWhole()) {
+        if (busy || copies.isWhole() || lease.hasEnded() || healedBefore && nextNanos - timers.now() > 0) {
             return busy;
         }
-        nextNanos = cluster.now() + cluster.options().nodeTimeout().toNanos();
+        nextNanos = timers.now() + nodes.timeout().toNanos();
         healedBefore = true;
-        Heal heal = new Heal();
-        Round.begin(cluster, lease.serial(), cluster.options().nodeTimeout(), heal::command, heal);
-        busy = true; // last: a round that has begun ends whatever happens
+        HealRound heal = new HealRound();
+        new Round(nodes, lease.serial(), heal).ask(heal::command);
+        busy = true; // set last, because only a round that has started is sure to end
         return true;
     }
 
-    /**
-     * What is left of ours would refuse the heal: a grant or heal that was executed although its answer is still out, or some
-     * of several resources.
-     */
+    /** Our own leftovers would block the heal: a grant whose answer is missing, or some of several resources. */
     private void removeLeftovers(int node) {
         if (copies.wasIssued(node)) {
-            cluster.tell(
-                    node,
-                    command(
-                            Verb.UNDO,
-                            copies.tokens(node),
-                            cluster.options().maxTtl().toMillis(),
-                            List.of()));
-            copies.undone(node); // or a node that is down for long would have thousands
+            nodes.send(node, nodes.removal(Verb.UNDO, lease.request().resources(), copies.tokens(node)));
+            copies.undone(node); // or a node that is down for long would collect thousands of tokens
         }
     }
 
-    private Command command(Verb verb, List<Token> tokens, long ttlMillis, List<Long> fences) {
-        return cluster.command(verb, lease.request().resources(), tokens, ttlMillis, fences);
-    }
-
-    /** One round, with the tokens it gives. */
-    private final class Heal implements Round.Course {
+    private final class HealRound implements Round.Course {
 
         private final Map<Integer, Token> tokens = new HashMap<>();
 
-        /** Nothing once the lease has ended: a node takes a heal that comes behind the release, and keeps the lock from others. */
+        /** Sends nothing once the lease has ended: a heal behind the release would block the lock. */
         private @Nullable Command command(int node) {
-            long leftMillis = (lease.deadline() - cluster.now() + lease.drift().toNanos()) / 1_000_000;
-            if (copies.isPresent(node) || leftMillis <= 0 || lease.ended() != null) {
+            if (copies.isPresent(node) || !lease.isValid()) {
                 return null;
             }
+            Duration ttl = lease.validity().drift().plusNanos(lease.remainingNanos());
             removeLeftovers(node);
-            Token token = cluster.newToken();
+            Token token = nodes.newToken();
             tokens.put(node, token);
             copies.issued(node, token);
-            return Healer.this.command(Verb.HEAL, List.of(token), leftMillis, lease.fences());
+            return nodes.command(Verb.HEAL, lease.request().resources(), List.of(token), ttl, lease.fences());
         }
 
         @Override
         public boolean isDecided(Votes votes) {
-            return false; // nothing waits for it; every node that answers helps
+            return false; // nobody waits for a heal, and every answer helps
         }
 
         @Override
         public void decided(Votes votes) {
             busy = false;
-            votes.nodes(Vote.Kind.GRANTED).stream().forEach(node -> joined(node, votes.of(node)));
-            if (copies.hasProvisional()) {
-                promote.run();
+            votes.each(Vote.Kind.GRANTED, this::joined);
+            if (copies.awaitsConfirmation()) {
+                confirm.run();
             }
         }
 
         @Override
         public void late(int node, Vote vote) {
             if (vote.kind() == Vote.Kind.GRANTED) {
-                joined(node, vote);
+                joined(vote, node);
             }
         }
 
-        private void joined(int node, @Nullable Vote vote) {
-            lease.noticeExpiry();
+        private void joined(Vote grant, int node) {
             Token token = tokens.get(node);
-            if (lease.ended() == null && token != null && vote != null) {
-                copies.joined(node, token, cluster.memoryShown(vote.answer()), false);
+            if (token != null && lease.isValid()) {
+                copies.joined(node, token, trust.incarnation(grant), false);
             }
         }
     }

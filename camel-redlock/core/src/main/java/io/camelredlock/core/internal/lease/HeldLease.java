@@ -4,207 +4,208 @@ package io.camelredlock.core.internal.lease;
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseListener;
-import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
+import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
-import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
+import io.camelredlock.core.Verb;
 import io.camelredlock.core.Verification;
-import io.camelredlock.core.internal.round.Cluster;
-import io.camelredlock.core.internal.round.Waiting;
-import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.internal.round.FencingAgreement;
+import io.camelredlock.core.internal.round.FencingRound;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.internal.time.UserCallbacks;
+import io.camelredlock.core.internal.time.Waiting;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * The one implementation of a lease. Until when it is held stands in {@link LeaseDeadline}, how it is extended, healed, verified and
- * released in {@link Extender}, {@link VerificationRound} and {@link Releaser}; all of it is confined to {@code serial}, but for
- * what is said there to be read by any thread.
- */
+/** Implements {@link Lease} with a {@link LeaseState}, an {@link Extender} and a {@link Releaser}. Thread-safe. */
 public final class HeldLease implements Lease {
 
-    private final Cluster cluster;
-    private final LeaseRequest request;
-    private final List<String> names;
+    private static final Logger LOG = LoggerFactory.getLogger(HeldLease.class);
+
+    /** What all leases of an engine share. The engine waits for the running {@code releases} when it closes. */
+    record Shared(NodeGroup nodes, NodeTrust trust, UserCallbacks callbacks, Set<CompletableFuture<?>> releases) {}
+
+    private final NodeGroup nodes;
+    private final NodeTrust trust;
+    private final UserCallbacks callbacks;
     private final InlineSerialExecutor serial = new InlineSerialExecutor(this::recover);
-    private final LeaseCopies copies;
-    private final LeaseDeadline leaseDeadline;
+    private final LeaseState state;
     private final Extender extender;
     private final Releaser releaser;
-    private volatile List<Long> fences;
-    private volatile Duration asked;
 
-    public HeldLease(Cluster cluster, LeaseRequest request, List<Long> fences, LeaseCopies copies, long deadline) {
-        this.cluster = cluster;
-        this.request = request;
-        this.names = request.resources().stream().map(Resource::name).toList();
-        this.fences = fences;
-        this.asked = request.ttl();
-        this.copies = copies;
-        this.leaseDeadline = new LeaseDeadline(cluster, this, deadline);
-        this.extender = new Extender(cluster, this, copies);
-        this.releaser = new Releaser(cluster, this, copies);
+    HeldLease(Shared shared, Timers timers, RedlockOptions options, LeaseState.Grant grant) {
+        this.nodes = shared.nodes();
+        this.trust = shared.trust();
+        this.callbacks = shared.callbacks();
+        this.state = new LeaseState(timers, serial, grant);
+        this.extender = new Extender(nodes, trust, timers, options, state);
+        this.releaser = new Releaser(nodes, state, shared.releases());
+        state.onEnd(this::ended);
     }
 
-    /** Starts the timers; called once, when the lease is granted. */
-    public void begin() {
+    public LeaseState state() {
+        return state;
+    }
+
+    /** Starts to hold with these fencing tokens. */
+    public void start(List<Long> fences) {
+        trust.sawFences(fences);
+        state.fences(fences);
+        serial.run(extender::start);
+        serial.run(state::watchDeadline);
+    }
+
+    /** Extends the keys during a takeover wait, until {@link #start}. */
+    public void keepAlive() {
+        serial.run(extender::keepAlive);
+        serial.run(state::watchDeadline);
+    }
+
+    /** Extends and mints new fencing tokens (S-F6); empty if no quorum agrees on them. */
+    public CompletableFuture<Optional<List<Long>>> mint() {
+        return extender.submit(Verb.MINT, null, this::raise).thenCompose(raised -> raised);
+    }
+
+    private CompletableFuture<Optional<List<Long>>> raise(ExtensionRound.Result minted) {
+        BitSet counted = trust.withRightClocks(minted.agreed());
+        FencingAgreement fence = FencingAgreement.of(minted.votes(), counted);
+        return FencingRound.run(
+                nodes,
+                serial,
+                fence,
+                node -> counted.get(node)
+                        ? state.command(nodes, node, Verb.EXTEND, state.leftOnNodes(), fence.tokens())
+                        : null);
+    }
+
+    /** Adds a node that granted after the attempt was decided; see {@link LeaseCopies#joined}. */
+    public void joined(int node, Token token, Incarnation incarnation, boolean isProof) {
         serial.run(() -> {
-            leaseDeadline.watch();
-            extender.begin();
+            state.copies().joined(node, token, incarnation, isProof);
+            extender.nodeJoined();
         });
     }
 
-    /** Begins with a takeover wait: extended whatever was requested, until it is held. In {@link #serial}. */
-    public void keep() {
-        leaseDeadline.watch();
-        extender.keep();
-    }
-
-    /** The takeover wait is over, with these fencing tokens. In {@link #serial}. */
-    public void hold(List<Long> minted) {
-        cluster.sawFences(minted);
-        fences = minted;
-        extender.begin();
-    }
-
-    /** Extends and mints new fencing tokens (S-F6); in {@link #serial}. */
-    public CompletableFuture<ExtensionRound.Result> mint() {
-        return extender.mint();
-    }
-
-    /** The time the nodes still keep the grant. */
-    public Duration leftOnNodes() {
-        return Duration.ofNanos(deadline() - cluster.nowNotAhead()).plus(drift());
-    }
-
-    Duration asked() {
-        return asked;
-    }
-
-    /** What the deadline is before the time the nodes keep the grant. */
-    Duration drift() {
-        return Allowance.drift(cluster.options(), asked);
-    }
-
-    public LeaseRequest request() {
-        return request;
-    }
-
-    public List<Long> fences() {
-        return fences;
-    }
-
-    public InlineSerialExecutor serial() {
-        return serial;
-    }
-
-    long deadline() {
-        return leaseDeadline.deadline();
-    }
-
-    /** A node granted after the attempt had been decided. */
-    public void joined(int node, Token under, Incarnation memory, boolean isProof) {
-        serial.run(() -> extender.joined(node, under, memory, isProof));
-    }
-
-    /** A node votes again, which may have lost the keys meanwhile. */
-    public void nodeAvailable() {
+    void extendSoon() {
         serial.run(extender::extendSoon);
-    }
-
-    /** The nodes are asked for this time to live; in {@link #serial}. */
-    void ask(Duration ttl) {
-        asked = ttl;
-    }
-
-    /** S-E2; in {@link #serial}. */
-    void moveDeadline(long nanos) {
-        leaseDeadline.moveDeadline(nanos);
-    }
-
-    public void beforeMove(Runnable look) {
-        leaseDeadline.beforeMove(look);
     }
 
     @Override
     public List<String> resources() {
-        return names;
+        return state.names();
     }
 
     @Override
     public long fencingToken() {
-        return new FencingTokens(resources(), fences).only();
+        if (state.request().resources().size() > 1) {
+            throw new IllegalStateException("the lease holds " + resources() + ": call fencingToken(resource)");
+        }
+        return fence(0);
     }
 
     @Override
     public long fencingToken(String resource) {
-        return new FencingTokens(resources(), fences).of(resource);
+        int index = resources().indexOf(resource);
+        if (index < 0) {
+            throw new IllegalArgumentException("the lease holds " + resources() + ", not '" + resource + "'");
+        }
+        return fence(index);
+    }
+
+    private long fence(int index) {
+        if (state.fences().isEmpty()) {
+            throw new IllegalStateException("the engine runs without fencing (option fencing)");
+        }
+        return state.fences().get(index);
     }
 
     @Override
     public boolean isValid() {
-        return leaseDeadline.isRunning();
-    }
-
-    public long remainingNanos() {
-        return leaseDeadline.remainingNanos();
+        return state.isValid();
     }
 
     @Override
     public Duration remaining() {
-        return Duration.ofNanos(remainingNanos());
+        return Duration.ofNanos(state.remainingNanos());
     }
 
     @Override
     public Optional<Loss> loss() {
-        noticeExpiry();
-        return Optional.ofNullable(ended());
+        return isValid() ? Optional.empty() : Optional.ofNullable(state.loss());
     }
 
     @Override
     public Duration extend(Duration ttl) {
-        return Waiting.on(extender.extend(ttl));
+        return Waiting.on(extension(ttl));
     }
 
     @Override
     public CompletionStage<Duration> extendAsync(Duration ttl) {
-        return cluster.delivery().of(extender.extend(ttl));
+        return callbacks.deliver(extension(ttl));
     }
 
     @Override
     public Duration extendBy(Duration added) {
-        return Waiting.on(extender.extendBy(added));
+        return extend(extender.ttlAdding(added));
     }
 
     @Override
     public CompletionStage<Duration> extendByAsync(Duration added) {
-        return cluster.delivery().of(extender.extendBy(added));
+        return extendAsync(extender.ttlAdding(added));
+    }
+
+    /** Extends, and completes on a thread of the engine. */
+    public CompletableFuture<Duration> extension(Duration ttl) {
+        return extender.submit(Verb.EXTEND, ttl, extended -> remaining());
     }
 
     @Override
     public Verification verify() {
-        return Waiting.on(VerificationRound.begin(cluster, this, copies));
+        return Waiting.on(verification());
     }
 
     @Override
     public CompletionStage<Verification> verifyAsync() {
-        return cluster.delivery().of(VerificationRound.begin(cluster, this, copies));
+        return callbacks.deliver(verification());
+    }
+
+    private CompletableFuture<Verification> verification() {
+        return serial.compose(() -> new VerificationRound(nodes, trust, state).run())
+                .exceptionally(failure -> {
+                    LOG.error("Verification of {} failed", resources(), failure);
+                    return new Verification(Verification.Verdict.UNKNOWN, List.of());
+                });
     }
 
     @Override
     public String handover(Duration ttl) {
-        return Waiting.on(extender.handOver(ttl));
+        return Waiting.on(extender.submit(Verb.EXTEND, ttl, extended -> handOver()));
     }
 
     @Override
     public CompletionStage<String> handoverAsync(Duration ttl) {
-        return cluster.delivery().of(extender.handOver(ttl));
+        return callbacks.deliver(extender.submit(Verb.EXTEND, ttl, extended -> handOver()));
+    }
+
+    private String handOver() {
+        state.end(Losses.HANDED_OVER);
+        if (state.loss() != Losses.HANDED_OVER) { // another thread released it first
+            throw state.lostException();
+        }
+        return state.copies().handover(nodes, state.request(), state.fences()).encode();
     }
 
     @Override
@@ -214,86 +215,66 @@ public final class HeldLease implements Lease {
 
     @Override
     public CompletionStage<Release> releaseAsync() {
-        return cluster.delivery().of(giveBack());
+        return callbacks.deliver(giveBack());
     }
 
     @Override
     public CompletionStage<Release> releaseAsync(Executor on) {
-        return cluster.delivery().of(giveBack(), on, release -> {});
+        return callbacks.deliver(giveBack(), on, release -> {});
     }
 
+    /** Releases, and completes on a thread of the engine. */
     public CompletableFuture<Release> giveBack() {
-        CompletableFuture<Release> release;
-        try {
-            noticeExpiry();
-        } finally { // even if the clock cannot be read, or the lease would be extended for ever
-            end(Losses.of(Loss.Reason.RELEASED, "")); // at once, so that nobody trusts it while the nodes are told
-            release = releaser.begin();
-        }
-        return release;
+        return releaser.begin();
     }
 
     @Override
     public void close() {
-        if (!Losses.ABANDONED.equals(ended())) {
-            releaser.close();
+        try {
+            if (state.loss() != Losses.ABANDONED) {
+                release();
+            }
+        } catch (RedlockException unreachable) {
+            LOG.warn(
+                    "Release of {} on close failed, its keys will expire: {}",
+                    state.request().resources(),
+                    unreachable.getMessage());
         }
     }
 
     @Override
-    public void addListener(LeaseListener listener) {
-        leaseDeadline.events().add(listener);
-    }
-
-    /** Calls the engine's own code at once on loss or release, on whatever thread; must be short. */
-    public void onEnd(Runnable action) {
-        leaseDeadline.events().addInternal(action);
+    public void abandon() {
+        state.end(Losses.ABANDONED);
     }
 
     @Override
-    public void abandon() {
-        end(Losses.ABANDONED);
+    public void addListener(LeaseListener listener) {
+        state.onEnd(loss -> {
+            if (!Losses.isVoluntary(loss)) {
+                callbacks.newQueue(this).add(() -> listener.lost(this, loss));
+            }
+        });
     }
 
-    /**
-     * Stops extending and never releases: the keys expire by themselves, for work that is not finished (S-L4). The first reason is
-     * the reason.
-     */
-    public void end(Loss why) {
-        leaseDeadline.end(why);
+    private void ended(Loss loss) {
+        serial.run(extender::stop);
+        if (Losses.isTrouble(loss)) {
+            nodes.metrics().lost(loss.reason());
+            LOG.warn("Lease on {} lost: {}", state.request().resources(), loss);
+        }
     }
 
-    @Nullable
-    public Loss ended() {
-        return leaseDeadline.loss();
-    }
-
-    /** S-L2; to be called before anything is done because it is held. */
-    public void noticeExpiry() {
-        leaseDeadline.noticeExpiry();
-    }
-
-    /** Why it is over when its deadline passed. */
-    Loss expiry() {
-        return extender.expiry();
-    }
-
-    /** A step threw, of which some part may be missing: the timers are set again, and who waits for a release is told. */
+    /** After a step threw: fails a running release and sets the timers again. */
     private void recover(Throwable failure) {
         releaser.fail(failure);
         extender.recover();
-        leaseDeadline.watch();
-    }
-
-    /** Nothing is done for it by itself any more; in {@link #serial}. */
-    void stop() {
-        extender.stop();
+        state.watchDeadline();
     }
 
     @Override
     public String toString() {
-        Loss why = ended();
-        return "Lease on " + request.resources()
-                + (why == null ? ", " + remaining().toMillis() + " ms left" : ", " + why);
+        Loss loss = state.loss();
+        return "Lease on " + state.request().resources() + ", "
+                + (loss == null ? remaining().toMillis() + " ms left" : loss);
     }
 }

@@ -2,62 +2,60 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.takeover.Incarnations;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
 /**
- * Which nodes carry a lease, and since when (S-A3, S-H). Confined to the {@link InlineSerialExecutor} of its lease.
+ * Tracks which nodes have the keys of a lease (S-A3, S-H). A node is <em>full</em> if its vote counts, and
+ * <em>provisional</em> if it has the keys but no vote yet. Confined to the serial executor of the lease.
  *
- * <p>A node is <em>full</em> when its vote counts in an extension, <em>provisional</em> when it has the keys but no vote yet, and
- * otherwise it has none.
+ * <p>The invariant for a full node: no other valid lease relies on a vote that it gave before it granted ours. Two
+ * quorums share a node, so two leases cannot overlap. A clean grant proves the invariant, even a late one. So do a
+ * takeover wait, and an adoption on a node that was full for the giver.
  *
- * <p>Two leases never overlap as long as this is true of every full node: no other valid lease relies on a vote that the node gave
- * before it gave us the keys. Two quorums always share a node, and of its two holders the earlier one would break that rule. A grant
- * proves it if it is evidence enough to begin without a takeover wait, and the wait makes up for grants that prove less. A late grant
- * proves as much as one that came in time. So does the swap of the keys in an adoption, at a node that was full for the giver.
- *
- * <p>A node that gets the keys later without such a proof may do so while another lease still relies on it, above all when it is
- * healed. It is provisional until a round that began after that reaches a quorum of full nodes: then no such lease has a quorum.
+ * <p>Any other node, above all a healed one, may still support another lease. It stays provisional until a later round
+ * reaches a quorum of full nodes, which shows that no other lease has a quorum.
  */
 public final class LeaseCopies {
 
     private final BitSet full = new BitSet();
     private final BitSet provisional = new BitSet();
-    private final long[] joined; // which of all joins it was
-    private final Incarnation[] memories;
+    private final BitSet deferred = new BitSet();
+    private final long[] joined; // the value of joins when the node joined
+    private final Incarnation[] incarnations;
     private final List<List<Token>> issued;
 
     private long joins;
 
     public LeaseCopies(int nodes) {
         joined = new long[nodes];
-        memories = new Incarnation[nodes];
-        Arrays.fill(memories, Incarnation.UNKNOWN);
+        incarnations = new Incarnation[nodes];
+        Arrays.fill(incarnations, Incarnation.UNKNOWN);
         issued = new ArrayList<>();
         for (int node = 0; node < nodes; node++) {
-            issued.add(new ArrayList<>());
+            issued.add(new ArrayList<>(1));
         }
     }
 
-    /** The node was sent this token; it is the one to use there from now on. */
+    /** Records the token to use on this node from now on. */
     public void issued(int node, Token token) {
         issued.get(node).add(token);
     }
 
-    /** The node was told to remove all it may have of ours, before anything that is sent from now on. */
+    /** Forgets the node's tokens after an undo for all of them was sent. */
     public void undone(int node) {
         issued.get(node).clear();
     }
 
-    /** All tokens the node may still know, the present one last. */
+    /** All tokens that the node may still have, the current one last. */
     List<Token> tokens(int node) {
         return List.copyOf(issued.get(node));
     }
@@ -67,41 +65,41 @@ public final class LeaseCopies {
         return tokens.get(tokens.size() - 1);
     }
 
-    /** The node has the keys, in that memory, and counts. */
-    public void full(int node, Incarnation memory) {
-        memories[node] = memory;
+    /** Makes the node full, with the data set that granted. */
+    public void full(int node, Incarnation incarnation) {
+        incarnations[node] = incarnation;
         promote(node);
     }
 
-    private void promote(int node) {
+    void promote(int node) {
         provisional.clear(node);
         full.set(node);
     }
 
-    /** Whether the node answers from the memory it had when it got the keys; a mark written since is part of it. */
-    boolean isStill(int node, Incarnation memory) {
-        if (!Incarnations.isContinuedBy(memories[node], memory)) {
+    /** Whether the node still has the data set that got the keys. A marker that was added since does not change it. */
+    private boolean isSameData(int node, Incarnation incarnation) {
+        if (!Incarnations.isContinuedBy(incarnations[node], incarnation)) {
             return false;
         }
-        memories[node] = memory;
+        incarnations[node] = incarnation;
         return true;
     }
 
-    /** A node that changed its memory since it got the keys has left, even if they came back to it (S-H). */
+    /** A node whose data set has changed has lost the keys, even if it shows them again (S-H). */
     Vote judged(int node, Vote vote, Incarnation shown) {
-        return Votes.ifKept(vote, isStill(node, shown));
+        return Votes.ifKept(vote, isSameData(node, shown));
     }
 
     /**
-     * The node has the keys under that token. If it was issued another one since, the answer is out of date: a heal is on its way
-     * that replaces those keys.
+     * Adds a node that granted under this token. If a heal has issued a newer token since, the grant is outdated.
      *
-     * @param isProof whether the answer proves that no other lease relies on the node, so that it counts at once
+     * @param isProof whether the grant proves the invariant, so that the node is full at once
      */
-    public void joined(int node, Token under, Incarnation memory, boolean isProof) {
+    public void joined(int node, Token under, Incarnation incarnation, boolean isProof) {
         if (!full.get(node) && token(node).equals(under)) {
             provisional.set(node);
-            memories[node] = memory;
+            deferred.clear(node);
+            incarnations[node] = incarnation;
             joined[node] = ++joins;
             if (isProof) {
                 promote(node);
@@ -114,36 +112,39 @@ public final class LeaseCopies {
         provisional.clear(node);
     }
 
-    /** How many nodes have joined so far: a round remembers it, so that no clock is needed to know who was there before. */
+    /** Counts the joins, so that a round can tell without a clock which nodes joined before it started. */
     long joins() {
         return joins;
     }
 
-    /** A provisional node that agreed in a successful round becomes full if it had joined before that round began. */
-    void agreed(int node, long joinsBefore) {
-        if (provisional.get(node) && joined[node] <= joinsBefore) {
-            promote(node);
-        }
+    /** Whether the node is provisional and joined before the round started. */
+    boolean wasProvisional(int node, long joinsBefore) {
+        return provisional.get(node) && joined[node] <= joinsBefore;
+    }
+
+    /** The node stays provisional for a long time, so it is not worth extra rounds. */
+    void defer(int node) {
+        deferred.set(node);
     }
 
     public BitSet full() {
         return (BitSet) full.clone();
     }
 
-    /** What another process needs to go on with the lease. */
-    Handover handover(Cluster cluster, HeldLease lease) {
+    /** Describes the lease for an adopter. */
+    Handover handover(NodeGroup nodes, LeaseRequest request, List<Long> fences) {
         List<Handover.Held> resources = new ArrayList<>();
-        for (int i = 0; i < lease.request().resources().size(); i++) {
-            long fence = lease.fences().isEmpty() ? 0 : lease.fences().get(i);
-            resources.add(new Handover.Held(lease.request().resources().get(i), fence));
+        for (int i = 0; i < request.resources().size(); i++) {
+            long fence = fences.isEmpty() ? 0 : fences.get(i);
+            resources.add(new Handover.Held(request.resources().get(i), fence));
         }
         List<Handover.Share> shares = new ArrayList<>();
-        for (int node = 0; node < memories.length; node++) {
-            String name = cluster.nodes().get(node).name();
+        for (int node = 0; node < incarnations.length; node++) {
+            String name = nodes.name(node);
             shares.add(new Handover.Share(
-                    name, cluster.quorum().listsOf(node), full.get(node), memories[node], tokens(node)));
+                    name, nodes.quorum().listsOf(node), full.get(node), incarnations[node], tokens(node)));
         }
-        return new Handover(resources, lease.request().ttl().toMillis(), shares);
+        return new Handover(resources, request.ttl().toMillis(), shares);
     }
 
     public boolean isPresent(int node) {
@@ -160,7 +161,8 @@ public final class LeaseCopies {
         return full.cardinality() == joined.length;
     }
 
-    boolean hasProvisional() {
-        return !provisional.isEmpty();
+    /** Whether another round can make a provisional node full. */
+    boolean awaitsConfirmation() {
+        return !provisional.isEmpty() && provisional.stream().anyMatch(node -> !deferred.get(node));
     }
 }

@@ -8,34 +8,35 @@ import io.camelredlock.core.internal.round.Votes;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Says why a lease ended, and what follows from the reason. Stateless. */
+/** Creates and classifies the reasons why a lease ends. Stateless. */
 public final class Losses {
 
-    /** What {@link io.camelredlock.core.Lease#abandon} leaves. */
     public static final Loss ABANDONED = of(Loss.Reason.RELEASED, "abandoned: its keys expire by themselves");
+
+    public static final Loss CLOSED = of(Loss.Reason.CLOSED, "the engine was closed");
+    static final Loss RELEASED = of(Loss.Reason.RELEASED, "");
+    static final Loss HANDED_OVER = of(Loss.Reason.HANDED_OVER, "");
 
     private Losses() {}
 
-    /** A loss for which no node was asked. */
+    /** A loss without votes. */
     public static Loss of(Loss.Reason reason, String detail) {
         return new Loss(reason, detail, List.of());
     }
 
-    /** So many nodes refused that no quorum is left: why, as far as they know. */
+    /** The loss of a lease that too many nodes refused. */
     public static Loss refused(Votes votes) {
-        boolean isForced = votes.list().stream()
-                .anyMatch(vote -> Answer.FORCED.equals(vote.answer().reason()));
+        boolean isForced = !votes.lostAs(Answer.FORCED).isEmpty();
         String detail = votes.list().stream().map(Vote::toString).collect(Collectors.joining("; "));
         return new Loss(isForced ? Loss.Reason.FORCE_RELEASED : Loss.Reason.TAKEN_OVER, detail, votes.list());
     }
 
-    /** Whether the holder wanted it. */
-    public static boolean isByWill(Loss loss) {
+    public static boolean isVoluntary(Loss loss) {
         return loss.reason() == Loss.Reason.RELEASED || loss.reason() == Loss.Reason.HANDED_OVER;
     }
 
-    /** Whether it is worth a warning: nobody wanted it, and the engine was not told to end either. */
+    /** Whether the loss deserves a warning. */
     public static boolean isTrouble(Loss loss) {
-        return !isByWill(loss) && loss.reason() != Loss.Reason.CLOSED;
+        return !isVoluntary(loss) && loss.reason() != Loss.Reason.CLOSED;
     }
 }

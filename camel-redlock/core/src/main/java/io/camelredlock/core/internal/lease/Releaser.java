@@ -5,77 +5,62 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.QuorumUnreachableException;
-import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.round.Cluster;
+import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.round.Waiting;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Releases one lease: compare-and-delete on every node that was ever sent one of its tokens, those that fell silent
- * included, behind whatever was sent to them before (S-C3). Confined to the {@link InlineSerialExecutor} of its lease.
+ * Releases one lease by compare-and-delete on every node that ever got one of its tokens, including silent ones
+ * (S-C3). Confined to the serial executor of the lease.
  */
-public final class Releaser implements Round.Course {
+final class Releaser implements Round.Course {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Releaser.class);
-
-    private final Cluster cluster;
-    private final HeldLease lease;
-    private final LeaseCopies copies;
+    private final NodeGroup nodes;
+    private final LeaseState lease;
+    private final Set<CompletableFuture<?>> running;
     private final List<CompletableFuture<Release>> waiting = new ArrayList<>();
 
     private boolean released;
     private boolean failedBefore;
 
-    Releaser(Cluster cluster, HeldLease lease, LeaseCopies copies) {
-        this.cluster = cluster;
+    Releaser(NodeGroup nodes, LeaseState lease, Set<CompletableFuture<?>> running) {
+        this.nodes = nodes;
         this.lease = lease;
-        this.copies = copies;
+        this.running = running;
     }
 
-    /** Releases, or joins a release that is under way. After one that failed it is tried again. From any thread. */
+    /** Ends the lease at once, and starts or joins its release. Any thread may call it, also again after a failure. */
     CompletableFuture<Release> begin() {
         CompletableFuture<Release> result = new CompletableFuture<>();
-        cluster.releases().add(result);
-        result.whenComplete((release, failure) -> cluster.releases().remove(result));
-        lease.serial().run(() -> release(result));
+        running.add(result);
+        result.whenComplete((release, failure) -> running.remove(result));
+        try {
+            lease.isValid(); // an expiry that nobody has noticed yet stays the reason
+        } finally { // even if the clock fails, or the lease would be extended for ever
+            lease.end(Losses.RELEASED);
+            lease.serial().run(() -> release(result));
+        }
         return result;
     }
 
-    /** A step failed, maybe one of the release: whoever waits for it may try again. */
+    /** Fails the running release after a step threw. Its callers may retry. */
     void fail(Throwable failure) {
-        List<CompletableFuture<Release>> told = List.copyOf(waiting);
+        List<CompletableFuture<Release>> callers = List.copyOf(waiting);
         waiting.clear();
-        told.forEach(result -> result.completeExceptionally(failure));
-    }
-
-    /** For who can do nothing about a release that fails. */
-    void close() {
-        try {
-            Waiting.on(lease.giveBack());
-        } catch (RedlockException unreachable) {
-            LOG.warn(
-                    "Release of {} on close failed, its keys expire by themselves: {}",
-                    lease.request().resources(),
-                    unreachable.getMessage());
-        }
+        callers.forEach(result -> result.completeExceptionally(failure));
     }
 
     private void release(CompletableFuture<Release> result) {
-        Loss loss = lease.ended();
-        if (loss != null && loss.reason() == Loss.Reason.HANDED_OVER) {
+        if (lease.loss() == Losses.HANDED_OVER) {
             result.complete(Release.HANDED_OVER);
             return;
         }
@@ -85,65 +70,60 @@ public final class Releaser implements Round.Course {
         }
         waiting.add(result);
         if (waiting.size() == 1) {
-            Duration timeout = cluster.options().nodeTimeout();
-            Round.begin(cluster, lease.serial(), timeout, this::command, this);
+            new Round(nodes, lease.serial(), this).ask(this::command);
         }
     }
 
     private @Nullable Command command(int node) {
+        LeaseCopies copies = lease.copies();
         if (!copies.wasIssued(node)) {
             return null;
         }
-        long longestMillis = cluster.options().maxTtl().toMillis(); // it may have been extended for so long
-        return cluster.command(
-                Verb.RELEASE, lease.request().resources(), copies.tokens(node), longestMillis, List.of());
+        return nodes.removal(Verb.RELEASE, lease.request().resources(), copies.tokens(node));
     }
 
     @Override
     public boolean isDecided(Votes votes) {
-        return cluster.quorum().isReachedBy(votes.granted());
+        return nodes.quorum().isReachedBy(votes.granted());
     }
 
     @Override
     public void decided(Votes votes) {
-        List<CompletableFuture<Release>> told = List.copyOf(waiting);
+        List<CompletableFuture<Release>> callers = List.copyOf(waiting);
         waiting.clear();
-        if (!cluster.quorum().isReachedBy(votes.nodes(Vote.Kind.GRANTED, Vote.Kind.LOST))) {
+        if (!nodes.quorum().isReachedBy(votes.nodes(Vote.Kind.GRANTED, Vote.Kind.LOST))) {
             QuorumUnreachableException unreachable =
-                    QuorumFailure.of("release of " + lease.resources(), cluster.quorum(), votes.list());
+                    QuorumFailure.of("release of " + lease.names(), nodes.quorum(), votes.list());
             failedBefore = true;
-            told.forEach(result -> result.completeExceptionally(unreachable));
+            callers.forEach(result -> result.completeExceptionally(unreachable));
             return;
         }
         released = true;
         Release release = verdict(votes);
-        told.forEach(result -> result.complete(release));
+        callers.forEach(result -> result.complete(release));
     }
 
-    /** Whether it was valid when it was given back. */
+    /** Whether the lease was valid until its release. */
     private boolean wasHeld() {
-        Loss loss = lease.ended();
+        Loss loss = lease.loss();
         return loss != null && loss.reason() == Loss.Reason.RELEASED;
     }
 
-    /** A node that never got the keys says nothing of the others, and those that are silent may have had them. */
+    /** Nodes that gave no clear answer may have had the keys. */
     private boolean mayHaveBeenOnQuorum(Votes votes) {
-        return cluster.quorum()
+        return nodes.quorum()
                 .isReachedBy(
                         votes.nodes(Vote.Kind.GRANTED, Vote.Kind.UNANSWERED, Vote.Kind.FAILED, Vote.Kind.INELIGIBLE));
     }
 
     private Release verdict(Votes votes) {
-        if (cluster.quorum().isReachedBy(votes.granted()) || wasHeld() && mayHaveBeenOnQuorum(votes)) {
+        if (nodes.quorum().isReachedBy(votes.granted()) || wasHeld() && mayHaveBeenOnQuorum(votes)) {
             return Release.RELEASED;
         }
-        boolean taken = votes.list().stream()
-                .anyMatch(vote -> vote.kind() == Vote.Kind.LOST
-                        && Answer.OTHER.equals(vote.answer().reason()));
-        if (taken) {
+        if (!votes.lostAs(Answer.OTHER).isEmpty()) {
             return Release.TAKEN_OVER;
         }
-        // a node may deliver a release late that failed: then it removed what is gone now
+        // The release that failed may have arrived late and removed the keys.
         return failedBefore && wasHeld() ? Release.RELEASED : Release.EXPIRED;
     }
 }

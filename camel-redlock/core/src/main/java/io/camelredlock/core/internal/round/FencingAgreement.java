@@ -7,28 +7,27 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The fencing tokens a round of grants amounts to: for each resource the highest counter among the counted nodes, and which
- * of these nodes stand at it (S-F2). Pure.
+ * The fencing tokens that follow from a round of grants (S-F2). Pure.
  *
- * @param tokens one per resource
- * @param settled the counted nodes whose counters are all equal to {@code tokens}
+ * @param tokens for each resource the highest counter among the counted nodes; empty without fencing
+ * @param settled the counted nodes whose counters equal {@code tokens}
  */
 public record FencingAgreement(List<Long> tokens, BitSet settled) {
 
-    /** Of the answers of the counted nodes; without fencing they carry no counters and all stand at nothing. */
     public static FencingAgreement of(Votes votes, BitSet counted) {
-        List<Long> highest = counted.stream()
-                .mapToObj(node -> fences(votes, node))
-                .reduce(FencingAgreement::higher)
-                .orElse(List.of());
+        List<Long> highest = List.of();
         BitSet settled = new BitSet();
-        counted.stream().filter(node -> fences(votes, node).equals(highest)).forEach(settled::set);
+        for (int node = counted.nextSetBit(0); node >= 0; node = counted.nextSetBit(node + 1)) {
+            Vote vote = votes.of(node);
+            List<Long> counters = vote == null ? List.of() : vote.answer().fences();
+            List<Long> higher = highest.isEmpty() || highest.equals(counters) ? counters : higher(highest, counters);
+            if (!higher.equals(highest)) {
+                highest = higher;
+                settled.clear();
+            }
+            settled.set(node, counters.equals(highest));
+        }
         return new FencingAgreement(highest, settled);
-    }
-
-    static List<Long> fences(Votes votes, int node) {
-        Vote vote = votes.of(node);
-        return vote == null ? List.of() : vote.answer().fences();
     }
 
     private static List<Long> higher(List<Long> one, List<Long> other) {

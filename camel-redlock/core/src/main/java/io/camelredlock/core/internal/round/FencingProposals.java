@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The fencing tokens this engine proposes to the nodes (S-F1): above all it has seen, and by the nodes' clocks, so that nodes that
- * lost their counters agree at once. What a node does not believe costs a second round trip, though never order. Safe for
- * use by several threads.
+ * Proposes fencing tokens (S-F1). A proposal exceeds every token seen so far and follows the nodes' clocks, so that
+ * nodes that lost their counters agree at once. A rejected proposal costs a round trip but never breaks the order.
+ * Thread-safe.
  */
 public final class FencingProposals {
 
@@ -21,14 +21,13 @@ public final class FencingProposals {
     private final long slackMillis;
     private final AtomicLong highest = new AtomicLong();
 
-    /** {@code slackMillis}: how far ahead of their clocks the nodes believe a proposal. */
+    /** {@code slackMillis} is how far ahead of its clock a node accepts a proposal. */
     FencingProposals(NodeClocks clocks, PassedTime time, long slackMillis) {
         this.clocks = clocks;
         this.time = time;
         this.slackMillis = slackMillis;
     }
 
-    /** One for each of so many resources. */
     List<Long> next(int resources) {
         return Collections.nCopies(resources, next());
     }

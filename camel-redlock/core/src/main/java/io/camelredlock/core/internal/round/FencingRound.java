@@ -2,67 +2,51 @@
 package io.camelredlock.core.internal.round;
 
 import io.camelredlock.core.Command;
+import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.takeover.Quorum;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import java.util.BitSet;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a quorum stand at the same fencing tokens (S-F2, S-F3): counted nodes with lower counters are raised, and count only
- * if they then stand exactly at the highest.
+ * Brings a quorum to the same fencing tokens (S-F2, S-F3). It raises the counted nodes whose counters are lower, and counts them
+ * only if they then have exactly the highest. Stateless.
  */
-public final class FencingRound implements Round.Course {
+public final class FencingRound {
 
-    private final Cluster cluster;
-    private final FencingAgreement fence;
-    private final Consumer<Boolean> whenDone;
-
-    private FencingRound(Cluster cluster, FencingAgreement fence, Consumer<Boolean> whenDone) {
-        this.cluster = cluster;
-        this.fence = fence;
-        this.whenDone = whenDone;
-    }
+    private FencingRound() {}
 
     /**
-     * Says whether a quorum agrees on the tokens; at once if it does already.
+     * Returns the tokens that a quorum agrees on, or empty. It sends nothing if a quorum agrees already.
      *
-     * @param extend the command that raises a node to the tokens; null for nodes that were not counted
+     * @param raise builds the command that raises a node to the tokens, or null to leave the node out
      */
-    public static void begin(
-            Cluster cluster,
+    public static CompletableFuture<Optional<List<Long>>> run(
+            NodeGroup nodes,
             InlineSerialExecutor serial,
             FencingAgreement fence,
-            IntFunction<@Nullable Command> extend,
-            Consumer<Boolean> whenDone) {
-        if (cluster.quorum().isReachedBy(fence.settled())) {
-            whenDone.accept(true);
-            return;
+            IntFunction<@Nullable Command> raise) {
+        Quorum quorum = nodes.quorum();
+        Optional<List<Long>> tokens = Optional.of(fence.tokens());
+        if (quorum.isReachedBy(fence.settled())) {
+            return CompletableFuture.completedFuture(tokens);
         }
-        Round.begin(
-                cluster,
-                serial,
-                cluster.options().nodeTimeout(),
-                node -> fence.settled().get(node) ? null : extend.apply(node),
-                new FencingRound(cluster, fence, whenDone));
+        Round.Course untilClear = votes -> quorum.isReachedBy(agreed(fence, votes))
+                || !quorum.isReachedBy(agreed(fence, votes), votes.outstanding());
+        return new Round(nodes, serial, untilClear)
+                .ask(node -> fence.settled().get(node) ? null : raise.apply(node))
+                .thenApply(votes -> quorum.isReachedBy(agreed(fence, votes)) ? tokens : Optional.empty());
     }
 
-    @Override
-    public boolean isDecided(Votes now) {
-        BitSet agreed = agreed(now);
-        return cluster.quorum().isReachedBy(agreed) || !cluster.quorum().isReachedBy(agreed, now.outstanding());
-    }
-
-    @Override
-    public void decided(Votes now) {
-        whenDone.accept(cluster.quorum().isReachedBy(agreed(now)));
-    }
-
-    private BitSet agreed(Votes now) {
+    private static BitSet agreed(FencingAgreement fence, Votes votes) {
         BitSet agreed = (BitSet) fence.settled().clone();
-        now.granted().stream()
-                .filter(node -> FencingAgreement.fences(now, node).equals(fence.tokens()))
-                .forEach(agreed::set);
+        votes.each(
+                Vote.Kind.GRANTED,
+                (vote, node) -> agreed.set(node, vote.answer().fences().equals(fence.tokens())));
         return agreed;
     }
 }

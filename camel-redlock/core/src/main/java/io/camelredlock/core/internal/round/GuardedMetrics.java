@@ -9,48 +9,48 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the engine safe from what somebody's metrics throw; the first time is logged. */
+/** Shields the engine from exceptions of the user's metrics, and logs the first. */
 public final class GuardedMetrics implements Metrics {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedMetrics.class);
 
-    private final Metrics theirs;
-    private final AtomicBoolean told = new AtomicBoolean();
+    private final Metrics delegate;
+    private final AtomicBoolean logged = new AtomicBoolean();
 
-    private GuardedMetrics(Metrics theirs) {
-        this.theirs = theirs;
+    private GuardedMetrics(Metrics delegate) {
+        this.delegate = delegate;
     }
 
-    static Metrics of(Metrics theirs) {
-        return theirs == NONE ? NONE : new GuardedMetrics(theirs);
+    static Metrics of(Metrics delegate) {
+        return delegate == NONE ? NONE : new GuardedMetrics(delegate);
     }
 
     @Override
     public void round(Verb verb, Result result, long nanos) {
-        guarded(() -> theirs.round(verb, result, nanos));
+        guarded(() -> delegate.round(verb, result, nanos));
     }
 
     @Override
     public void vote(String node, Vote.Kind kind, long nanos) {
-        guarded(() -> theirs.vote(node, kind, nanos));
+        guarded(() -> delegate.vote(node, kind, nanos));
     }
 
     @Override
     public void takeoverWait(boolean held, long nanos) {
-        guarded(() -> theirs.takeoverWait(held, nanos));
+        guarded(() -> delegate.takeoverWait(held, nanos));
     }
 
     @Override
     public void lost(Loss.Reason reason) {
-        guarded(() -> theirs.lost(reason));
+        guarded(() -> delegate.lost(reason));
     }
 
-    private void guarded(Runnable telling) {
+    private void guarded(Runnable call) {
         try {
-            telling.run();
+            call.run();
         } catch (RuntimeException | Error failed) {
-            if (told.compareAndSet(false, true)) {
-                LOG.warn("The metrics {} failed; the engine goes on, and this is told once", theirs, failed);
+            if (logged.compareAndSet(false, true)) {
+                LOG.warn("The metrics {} failed; the engine continues and logs no further failures", delegate, failed);
             }
         }
     }

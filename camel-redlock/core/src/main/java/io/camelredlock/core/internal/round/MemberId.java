@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Makes member ids that no two engines share, whatever the user sets: two members that think they are one both lead. */
+/** Makes member ids unique whatever the user configures, because two members with one id would both lead. */
 public final class MemberId {
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -30,12 +30,11 @@ public final class MemberId {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException unresolvable) {
-            return "localhost"; // a machine that does not know its own name; pid and random part still tell members
-            // apart
+            return "localhost"; // the pid and the random part still make the id unique
         }
     }
 
-    /** The same options, as a member with an id of its own. */
+    /** Returns a copy of the options with a unique member id. */
     public static RedlockOptions makeUnique(RedlockOptions options) {
         return new RedlockOptions(
                 options.ttl(),

@@ -7,17 +7,16 @@ import io.camelredlock.core.internal.takeover.Quorum;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Says in an exception what each node answered when no quorum was reached. Stateless. */
+/** Builds the exception for a round without a quorum. Stateless. */
 public final class QuorumFailure {
 
     private QuorumFailure() {}
 
-    /** With the votes, as far as they were waited for. */
     public static QuorumUnreachableException of(String what, Quorum quorum, List<Vote> votes) {
         return of(what, quorum, votes, "");
     }
 
-    /** The same, with what else must be known to understand the votes. */
+    /** Appends a note that explains the votes. */
     public static QuorumUnreachableException of(String what, Quorum quorum, List<Vote> votes, String note) {
         String answers = votes.stream().map(Vote::toString).collect(Collectors.joining("; "));
         String others = votes.size() < quorum.nodes() ? "; no other could have changed it" : "";

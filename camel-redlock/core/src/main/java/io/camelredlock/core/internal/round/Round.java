@@ -11,44 +11,44 @@ import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message per node, to all nodes at once, and the votes that come back; decided as soon as the votes decide it.
+ * Sends one command to each node at once and collects the votes.
  *
- * <p>The time-out of the votes is a timer of the engine and touches no connection (S-C2). Everything runs in the
- * {@link InlineSerialExecutor} of the owner: {@link Course#decided} once, then {@link Course#settled} once, then {@link Course#late} for
- * answers that come after their time. If a step of the round throws, that holds as well: the nodes that have not answered count as
- * failed, and the serial learns what was thrown.
+ * <p>Everything runs in the owner's serial executor: {@link Course#decided} once, {@link Course#settled} once, then
+ * {@link Course#late} for each answer after the timeout. If a step throws, the missing votes count as failed and the
+ * order stays the same. The timeout touches no connection (S-C2).
  */
 public final class Round {
 
-    /** What the owner of a round makes of the votes. */
+    /** Tells a round when it is decided, and receives its events. */
     public interface Course {
 
-        /** Whether these votes decide the round, so that nobody need wait for the others. */
+        /** Whether the round can end without the missing votes. */
         boolean isDecided(Votes votes);
 
-        /** The votes decide it, or all are in or overdue. */
-        void decided(Votes votes);
+        /** The votes decide the round, or all have arrived or timed out. */
+        default void decided(Votes votes) {}
 
-        /** Every vote is in or overdue. */
+        /** All votes have arrived or timed out. */
         default void settled(Votes votes) {}
 
-        /** An answer to a vote that was counted as unanswered. */
+        /** An answer has arrived after the timeout. */
         default void late(int node, Vote vote) {}
 
-        /** What the owner makes of a vote before it counts. */
+        /** Lets the owner replace a vote before it counts. */
         default Vote judged(int node, Vote vote) {
             return vote;
         }
     }
 
-    private final Cluster cluster;
+    private final NodeGroup nodes;
     private final InlineSerialExecutor serial;
     private final Course course;
-    private final Duration timeout;
+    private final CompletableFuture<Votes> decision = new CompletableFuture<>();
     private final @Nullable Call[] calls;
     private final BitSet sent = new BitSet();
 
@@ -59,29 +59,22 @@ public final class Round {
     private @Nullable RoundMeter meter;
     private Scheduler.@Nullable Timer timer;
 
-    private Round(Cluster cluster, InlineSerialExecutor serial, Duration timeout, Course course) {
-        this.cluster = cluster;
+    public Round(NodeGroup nodes, InlineSerialExecutor serial, Course course) {
+        this.nodes = nodes;
         this.serial = serial;
-        this.timeout = timeout;
         this.course = course;
-        this.calls = new Call[cluster.size()];
-        this.votes = Votes.awaited(cluster.size(), new BitSet());
+        this.calls = new Call[nodes.size()];
+        this.votes = Votes.none(nodes.size());
     }
 
-    /**
-     * Begins a round; to be called in the owner's {@link InlineSerialExecutor}.
-     *
-     * @param commands what each node is asked, by its number; null: not asked
-     */
-    public static Round begin(
-            Cluster cluster,
-            InlineSerialExecutor serial,
-            Duration timeout,
-            IntFunction<@Nullable Command> commands,
-            Course course) {
-        Round round = new Round(cluster, serial, timeout, course);
-        round.run(() -> round.send(commands));
-        return round;
+    /** Sends each node its command, unless that is null, and returns the votes that decide the round. Call it once. */
+    public CompletableFuture<Votes> ask(IntFunction<@Nullable Command> commands) {
+        return ask(nodes.timeout(), commands);
+    }
+
+    public CompletableFuture<Votes> ask(Duration timeout, IntFunction<@Nullable Command> commands) {
+        run(() -> send(timeout, commands));
+        return decision;
     }
 
     private void run(Runnable step) {
@@ -95,40 +88,42 @@ public final class Round {
         });
     }
 
-    /** Nobody will be asked any more, and nobody is waited for. */
     private void end(Throwable failure) {
         Answer failed = Answer.failed("the engine failed: " + failure);
         for (int node : votes.outstanding().stream().toArray()) {
-            votes = votes.with(node, Votes.vote(cluster.nodes().get(node).name(), failed));
+            votes = votes.with(node, Votes.vote(nodes.name(node), failed));
         }
         sending = false;
         progress();
     }
 
-    /** Whether the node took the command. */
+    /** Whether the node accepted the command. */
     public boolean wasSent(int node) {
         return sent.get(node);
     }
 
-    /** Whether the node may have got the command; a call not yet written is withdrawn, so that it never will. */
+    /** Whether the server may have received the command. Withdraws the command if it is not written yet. */
     public boolean mayHaveReached(int node) {
         Call call = calls[node];
-        return call != null && sent.get(node) && !call.withdraw();
+        if (call != null && call.withdraw()) {
+            sent.clear(node);
+        }
+        return sent.get(node);
     }
 
-    private void send(IntFunction<@Nullable Command> commands) {
-        meter = RoundMeter.ifWanted(cluster);
+    private void send(Duration timeout, IntFunction<@Nullable Command> commands) {
+        meter = nodes.startMeter();
         BitSet asked = new BitSet();
         for (int node = 0; node < calls.length; node++) {
             Command command = commands.apply(node);
             if (command != null) {
                 asked.set(node);
                 int voter = node;
-                calls[node] = cluster.call(node, command, answer -> run(() -> answered(voter, command.verb(), answer)));
+                calls[node] = nodes.call(node, command, answer -> run(() -> answered(voter, command.verb(), answer)));
             }
         }
         votes = Votes.awaited(calls.length, asked);
-        timer = cluster.after(timeout, () -> run(this::timeOut));
+        timer = nodes.startTimeout(timeout, () -> run(() -> timeOut(timeout)));
         for (int node = 0; node < calls.length; node++) {
             submit(node);
         }
@@ -141,16 +136,16 @@ public final class Round {
         if (call == null) {
             return;
         }
-        sent.set(node); // first, as a node may have taken what it threw at
-        Optional<Answer> refusal = cluster.submit(node, call);
+        sent.set(node); // set first, because a node may accept the call and then throw
+        Optional<Answer> refusal = nodes.submit(node, call);
         if (refusal.isPresent()) {
             sent.clear(node);
-            vote(node, cluster.vote(node, call.command().verb(), refusal.get()));
+            vote(node, nodes.vote(node, call.command().verb(), refusal.get()));
         }
     }
 
     private void answered(int node, Verb verb, Answer answer) {
-        Vote vote = course.judged(node, cluster.vote(node, verb, answer));
+        Vote vote = course.judged(node, nodes.vote(node, verb, answer));
         if (votes.of(node) != null) {
             course.late(node, vote);
         } else {
@@ -158,8 +153,9 @@ public final class Round {
         }
     }
 
-    private void timeOut() {
-        votes.outstanding().stream().forEach(node -> count(node, cluster.unanswered(node, timeout)));
+    private void timeOut(Duration timeout) {
+        votes.outstanding().stream()
+                .forEach(node -> count(node, Votes.unanswered(nodes.name(node), timeout.toMillis())));
         progress();
     }
 
@@ -183,6 +179,7 @@ public final class Round {
             measure();
             decided = true;
             course.decided(votes);
+            decision.complete(votes);
         }
         if (!settled && votes.isComplete()) {
             settled = true;
@@ -193,7 +190,7 @@ public final class Round {
 
     private void measure() {
         if (meter != null) {
-            for (Call call : calls) { // one verb a round
+            for (Call call : calls) { // all calls of a round have the same verb
                 if (call != null) {
                     meter.decided(call.command().verb(), votes);
                     return;

@@ -5,32 +5,30 @@ import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.takeover.Quorum;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
 import java.util.BitSet;
-import org.jspecify.annotations.Nullable;
 
-/** Tells the metrics of one round. Confined to the {@link InlineSerialExecutor} of the round's owner. */
+/** Reports one round to the metrics. Confined to the serial executor of the round. */
 public final class RoundMeter {
 
-    private final Cluster cluster;
+    private final Metrics metrics;
+    private final Timers timers;
+    private final Quorum quorum;
     private final long start;
 
-    private RoundMeter(Cluster cluster) {
-        this.cluster = cluster;
-        this.start = cluster.nowNotAhead();
-    }
-
-    /** For a round that begins now; null if nobody wants to know, so that it costs nothing then. */
-    static @Nullable RoundMeter ifWanted(Cluster cluster) {
-        return cluster.metrics() == Metrics.NONE ? null : new RoundMeter(cluster);
+    RoundMeter(Metrics metrics, Timers timers, Quorum quorum) {
+        this.metrics = metrics;
+        this.timers = timers;
+        this.quorum = quorum;
+        this.start = timers.nowNotAhead();
     }
 
     void voted(Vote vote) {
-        cluster.metrics().vote(vote.node(), vote.kind(), elapsedNanos());
+        metrics.vote(vote.node(), vote.kind(), elapsedNanos());
     }
 
     void decided(Verb verb, Votes votes) {
-        cluster.metrics().round(verb, result(votes, cluster.quorum()), elapsedNanos());
+        metrics.round(verb, result(votes, quorum), elapsedNanos());
     }
 
     public static Metrics.Result result(Votes votes, Quorum quorum) {
@@ -44,6 +42,6 @@ public final class RoundMeter {
     }
 
     private long elapsedNanos() {
-        return Math.max(0, cluster.nowNotAhead() - start);
+        return Math.max(0, timers.nowNotAhead() - start);
     }
 }

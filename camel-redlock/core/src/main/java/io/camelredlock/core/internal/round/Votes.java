@@ -6,31 +6,36 @@ import io.camelredlock.core.Vote;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.IntConsumer;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The votes of one round as they stand: one per node asked, or none yet. Immutable. */
+/** The votes of one round so far, by node number. Immutable. */
 public final class Votes {
 
-    private final @Nullable Vote[] votes;
-    private final BitSet outstanding;
+    private static final BitSet NOBODY = new BitSet();
 
-    private Votes(@Nullable Vote[] votes, BitSet outstanding) {
+    private final @Nullable Vote[] votes;
+    private final BitSet asked;
+
+    private Votes(@Nullable Vote[] votes, BitSet asked) {
         this.votes = votes;
-        this.outstanding = outstanding;
+        this.asked = asked;
     }
 
-    /** No votes yet, from these of so many nodes. */
+    /** No votes yet from the nodes that were asked. */
     public static Votes awaited(int nodes, BitSet asked) {
         return new Votes(new Vote[nodes], (BitSet) asked.clone());
+    }
+
+    public static Votes none(int nodes) {
+        return new Votes(new Vote[nodes], NOBODY);
     }
 
     public Votes with(int node, Vote vote) {
         @Nullable Vote[] more = votes.clone();
         more[node] = vote;
-        BitSet left = outstanding();
-        left.clear(node);
-        return new Votes(more, left);
+        return new Votes(more, asked);
     }
 
     @Nullable
@@ -42,41 +47,76 @@ public final class Votes {
     public BitSet nodes(Vote.Kind... kinds) {
         BitSet nodes = new BitSet();
         for (Vote.Kind kind : kinds) {
-            each(kind, nodes::set);
+            each(kind, (vote, node) -> nodes.set(node));
         }
         return nodes;
     }
 
-    /** Does this with each node whose vote is of this kind. */
-    public void each(Vote.Kind kind, IntConsumer action) {
+    public void each(Vote.Kind kind, ObjIntConsumer<Vote> action) {
         for (int node = 0; node < votes.length; node++) {
             Vote vote = votes[node];
             if (vote != null && vote.kind() == kind) {
-                action.accept(node);
+                action.accept(vote, node);
             }
         }
     }
 
-    /** The nodes that are for us. */
     public BitSet granted() {
         return nodes(Vote.Kind.GRANTED);
     }
 
-    /** The nodes that said who may have it: we, or somebody else. */
-    public BitSet spoken() {
+    /** The nodes that granted or named another holder. */
+    public BitSet answered() {
         return nodes(Vote.Kind.GRANTED, Vote.Kind.HELD);
     }
 
     /** The nodes that were asked and have not voted. */
     public BitSet outstanding() {
-        return (BitSet) outstanding.clone();
+        BitSet outstanding = new BitSet();
+        for (int node = 0; node < votes.length; node++) {
+            outstanding.set(node, isOutstanding(node));
+        }
+        return outstanding;
     }
 
     public boolean isComplete() {
-        return outstanding.isEmpty();
+        for (int node = 0; node < votes.length; node++) {
+            if (isOutstanding(node)) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    /** The votes that are in, by node. */
+    private boolean isOutstanding(int node) {
+        return votes[node] == null && asked.get(node);
+    }
+
+    /** The nodes that answered LOST with this reason. */
+    public BitSet lostAs(String reason) {
+        BitSet nodes = new BitSet();
+        each(
+                Vote.Kind.LOST,
+                (vote, node) -> nodes.set(node, reason.equals(vote.answer().reason())));
+        return nodes;
+    }
+
+    /** The member that enough nodes name as the holder, or null. */
+    public @Nullable String holder(Predicate<BitSet> enough) {
+        for (Vote candidate : list()) {
+            String member = candidate.answer().holder();
+            BitSet naming = new BitSet();
+            each(
+                    Vote.Kind.HELD,
+                    (vote, node) -> naming.set(node, member.equals(vote.answer().holder())));
+            if (enough.test(naming)) {
+                return member;
+            }
+        }
+        return null;
+    }
+
+    /** The votes that have arrived, in node order. */
     public List<Vote> list() {
         List<Vote> list = new ArrayList<>();
         for (Vote vote : votes) {
@@ -87,7 +127,6 @@ public final class Votes {
         return list;
     }
 
-    /** What a node's answer amounts to. */
     public static Vote vote(String node, Answer answer) {
         Vote.Kind kind =
                 switch (answer.outcome()) {
@@ -105,7 +144,7 @@ public final class Votes {
         return new Vote(node, Vote.Kind.UNANSWERED, Answer.failed("no answer within " + millis + " ms"));
     }
 
-    /** The same vote, or LOST if the node agreed but has other data by now: it has not kept the keys, even if it shows them. */
+    /** Turns a grant into LOST if the node's data set has changed: it may show the keys, but has not kept them. */
     public static Vote ifKept(Vote vote, boolean isSameData) {
         return vote.kind() == Vote.Kind.GRANTED && !isSameData ? vote(vote.node(), Answer.lost(Answer.ABSENT)) : vote;
     }

@@ -5,17 +5,17 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 import java.time.Duration;
 
-/** What is given up of a ttl because clocks run at different rates (S-L2). Stateless. */
+/** The safety margins for clocks that run at different rates (S-L2). Stateless. */
 public final class Allowance {
 
     private Allowance() {}
 
-    /** What is given up of this ttl: classic Redlock goes by the ttl itself. */
+    /** The part of this ttl that a holder does not use. Classic Redlock derives it from the ttl itself. */
     public static Duration drift(RedlockOptions options, Duration ttl) {
         return options.takeover() == Takeover.CLASSIC ? Validity.drift(ttl, options.driftFactor()) : options.drift();
     }
 
-    /** How long any member can hold without a word from a node, by any clock. */
+    /** The longest time that any member can hold a lease without hearing from a node. */
     public static Duration longestHold(RedlockOptions options) {
         return options.longestMaxTtl().plus(options.drift());
     }

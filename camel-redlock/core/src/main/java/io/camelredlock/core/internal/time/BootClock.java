@@ -6,7 +6,7 @@ import java.io.RandomAccessFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A clock that goes on while the machine is suspended. */
+/** A clock that keeps running while the machine is suspended. */
 @FunctionalInterface
 public interface BootClock {
 
@@ -19,8 +19,8 @@ public interface BootClock {
     }
 
     /**
-     * {@code /proc/uptime} where it can be read. Elsewhere the wall clock, which may also step: a step forward then ends
-     * leases early, which is safe, but no waits; a step back goes unnoticed.
+     * Uses {@code /proc/uptime} if it is readable, otherwise the wall clock. A forward step of the wall clock ends leases
+     * early, which is safe, and shortens no takeover wait.
      */
     static BootClock ofThisMachine() {
         try {
@@ -30,7 +30,7 @@ public interface BootClock {
         }
     }
 
-    /** Linux tells the time since boot as decimal seconds. An interruptible channel would be closed by an interrupt. */
+    /** Reads the seconds since boot on Linux. It uses no channel, because an interrupt would close that. */
     final class Uptime implements BootClock {
 
         private static final Logger LOG = LoggerFactory.getLogger(Uptime.class);
@@ -38,7 +38,8 @@ public interface BootClock {
 
         private final RandomAccessFile file;
         private final byte[] text = new byte[64];
-        private long last;
+        private volatile long last;
+        private volatile long readAtMillis;
 
         public Uptime(RandomAccessFile file) throws IOException {
             this.file = file;
@@ -46,13 +47,22 @@ public interface BootClock {
         }
 
         @Override
-        public synchronized long nanos() {
-            try {
-                last = read();
-            } catch (IOException | NumberFormatException unreadable) {
-                LOG.debug("/proc/uptime cannot be read any more", unreadable); // stands still, as if never suspended
+        public long nanos() {
+            // A suspension also moves the wall clock, which is far cheaper to read than the file.
+            long millis = System.currentTimeMillis();
+            if (millis != readAtMillis) {
+                refresh(millis);
             }
             return last;
+        }
+
+        private synchronized void refresh(long millis) {
+            try {
+                last = read();
+                readAtMillis = millis;
+            } catch (IOException | NumberFormatException unreadable) {
+                LOG.debug("Cannot read /proc/uptime; the engine will not notice a suspension", unreadable);
+            }
         }
 
         @Override
@@ -65,7 +75,7 @@ public interface BootClock {
             return centiseconds(file.read(text)) * CENTISECOND_NANOS;
         }
 
-        /** The first number without its point. By hand, since this is read whenever a lease is asked whether it is valid. */
+        /** Parses the first number without its decimal point, and allocates nothing. */
         private long centiseconds(int length) {
             long value = 0;
             for (int i = 0; i < length && text[i] != ' '; i++) {

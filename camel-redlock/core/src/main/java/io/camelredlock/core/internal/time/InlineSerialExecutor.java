@@ -2,37 +2,33 @@
 package io.camelredlock.core.internal.time;
 
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /**
- * Runs tasks one after the other, on the threads that bring them: whoever finds nobody at work works off the queue.
+ * Runs tasks one at a time on the threads that submit them: a thread that finds the executor idle drains the queue.
  *
- * <p>State touched only by tasks of one {@code Serial} needs no lock, and no thread ever waits. Preferred to locks because
- * votes, timers and callers come on different threads and call into each other; preferred to an event loop because the
- * vote that decides is acted upon without a change of thread.
+ * <p>State that only these tasks touch needs no lock, and no thread ever waits. Locks would deadlock, because votes,
+ * timers and callers call into each other from different threads. An event loop would cost a thread switch for each
+ * deciding vote.
  */
 public final class InlineSerialExecutor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InlineSerialExecutor.class);
+    private static final String FAILED = "{} of the engine failed; the engine continues";
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private final Consumer<Throwable> whenFailed;
 
-    /** For tasks after which nothing has to be put right, whatever they throw. */
+    /** For tasks that need no recovery if they throw. */
     public InlineSerialExecutor() {
         this(failure -> {});
     }
 
-    /**
-     * A failed task leaves its work half done: an owner that somebody waits for must reset its state or fail.
-     *
-     * @param whenFailed runs in this serial right after a task that threw, with what it threw
-     */
+    /** {@code whenFailed} runs right after a task that threw, so that the owner can reset its state or fail. */
     public InlineSerialExecutor(Consumer<Throwable> whenFailed) {
         this.whenFailed = whenFailed;
     }
@@ -45,6 +41,11 @@ public final class InlineSerialExecutor {
         }
     }
 
+    /** Starts asynchronous steps in this executor. If the start throws, the result fails. */
+    public <T> CompletableFuture<T> compose(Supplier<CompletableFuture<T>> steps) {
+        return CompletableFuture.supplyAsync(steps, this::run).thenCompose(result -> result);
+    }
+
     private void drain() {
         do {
             runGuarded(tasks.remove());
@@ -55,24 +56,8 @@ public final class InlineSerialExecutor {
         try {
             task.run();
         } catch (RuntimeException | Error failure) {
-            log(failure);
-            recover(failure);
-        }
-    }
-
-    private void recover(Throwable failure) {
-        try {
-            whenFailed.accept(failure);
-        } catch (RuntimeException | Error again) {
-            log(again);
-        }
-    }
-
-    private static void log(Throwable failure) {
-        try {
-            LOG.error("A step of the engine failed; the engine continues", failure);
-        } catch (RuntimeException | Error noMemory) {
-            // the next tasks must run even if there is no memory left to log this one
+            Guard.log(failure, FAILED, "A step");
+            Guard.run(() -> whenFailed.accept(failure), FAILED, "A recovery step");
         }
     }
 }

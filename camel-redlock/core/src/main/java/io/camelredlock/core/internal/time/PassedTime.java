@@ -6,24 +6,24 @@ import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Ticker;
 
 /**
- * Time that has really passed, which alone may end a wait for somebody else's lease. The {@link Ticker} that ends our own
- * leases can be ahead of it by steps of the wall clock. Instants of the two clocks must not be compared.
+ * The time that has really passed, which alone may end a takeover wait. The {@link Ticker} can be ahead of it by steps
+ * of the wall clock, so never compare instants of the two clocks.
  */
 public record PassedTime(Ticker ticker) {
 
-    /** Now or a little earlier, read cheaply: whether a wait is over. */
+    /** Now or a little earlier, to check whether a wait is over. */
     public long notAhead() {
         long nanos = ticker.nanosNotAhead();
         return nanos - ticker.doubtfulNanos(); // read last, so that a step between the two makes it earlier
     }
 
-    /** Now or a little later: when a wait begins. */
+    /** Now or a little later, to start a wait. */
     public long notBehind() {
         long doubtful = ticker.doubtfulNanos();
         return ticker.nanos() - doubtful;
     }
 
-    /** What a reply showed, at instants of this clock. */
+    /** Converts the instants of the evidence to this clock. */
     public Evidence of(Evidence shown) {
         long doubtful = ticker.doubtfulNanos();
         ClockSample clock = shown.clock();

@@ -4,15 +4,15 @@ package io.camelredlock.core.internal.time;
 import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Ticker;
 import java.util.Queue;
+import java.util.Timer;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loses no timer, as almost everything the engine does ends by one. A timer that the scheduler underneath fails to take, because
- * the machine is short of threads or memory, is handed over again at once and then with each later one. Safe for use by several
- * threads.
+ * Loses no timer. If the underlying scheduler fails for lack of threads or memory, this one retries at once and again
+ * with each later timer. Thread-safe.
  */
 public final class RetryingScheduler implements Scheduler {
 

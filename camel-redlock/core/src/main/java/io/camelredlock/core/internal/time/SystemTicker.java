@@ -5,7 +5,7 @@ import io.camelredlock.core.Ticker;
 
 /**
  * The clocks of the machine (S-L1). {@code nanoTime} stops while the machine is suspended, a lease's ttl on the nodes does
- * not, so what the boot clock has gained is added. Safe for use by several threads.
+ * not, so this class adds the lead of the boot clock. Thread-safe.
  */
 public final class SystemTicker implements Ticker {
 
@@ -16,7 +16,7 @@ public final class SystemTicker implements Ticker {
     private final long originNanos;
     private final long bootOriginNanos;
 
-    private volatile long aheadNanos; // by which the boot clock was ahead when that last changed
+    private volatile long aheadNanos; // the lead of the boot clock at its last change
     private volatile long suspendedNanos;
 
     public SystemTicker(BootClock bootClock) {
@@ -30,7 +30,7 @@ public final class SystemTicker implements Ticker {
         long running = System.nanoTime();
         long ahead = aheadNanos(running);
         if (hasMoved(ahead)) {
-            // a thread that stood still between the two clocks sees the same; after a suspension it is seen again
+            // A thread that paused between the two reads sees a lead too. Only a suspension shows it twice.
             running = System.nanoTime();
             moved(Math.min(ahead, aheadNanos(running)));
         }

@@ -5,13 +5,11 @@ import io.camelredlock.core.LeaseRequest;
 import java.time.Duration;
 
 /**
- * How long a lease may be trusted: its ttl, less the time since the round began, less the allowance for clock drift (S-L2).
+ * How long a lease is valid: its ttl from the start of the round, minus the drift allowance (S-L2). Instants are
+ * nanoseconds of the monotonic clock, which may overflow, so they are compared by difference.
  *
- * <p>All arithmetic on deadlines is here, in nanoseconds of the monotonic clock, and compares by difference, as such clocks
- * may overflow.
- *
- * @param ttl how long the nodes keep the grant
- * @param drift what is given up for clocks that run at different rates
+ * @param ttl how long the nodes keep the keys
+ * @param drift the allowance for clocks that run at different rates
  */
 public record Validity(Duration ttl, Duration drift) {
 
@@ -29,7 +27,7 @@ public record Validity(Duration ttl, Duration drift) {
         return Duration.ofNanos((long) nanos).plus(EXPIRY_RESOLUTION);
     }
 
-    /** The same, or a hundred years if it is longer: beyond that, sums of nanoseconds overflow. */
+    /** Caps the duration at a hundred years, so that sums of nanoseconds do not overflow. */
     public static Duration finite(Duration value) {
         Duration longest = LeaseRequest.FOREVER;
         if (value.isNegative()) {
@@ -38,7 +36,7 @@ public record Validity(Duration ttl, Duration drift) {
         return value.compareTo(longest) > 0 ? longest : value;
     }
 
-    /** Until when a round that began at this instant lets its lease be trusted. */
+    /** The deadline that a round with this start gives its lease. */
     public long deadline(long roundStartNanos) {
         return roundStartNanos + ttl.minus(drift).toNanos();
     }

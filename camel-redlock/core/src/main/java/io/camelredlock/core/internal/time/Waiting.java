@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.round;
+package io.camelredlock.core.internal.time;
 
 import io.camelredlock.core.RedlockClosedException;
 import java.time.Duration;
@@ -12,12 +12,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** How a caller's thread waits for the engine. */
+/** Blocks a caller's thread until the engine has a result. Stateless. */
 public final class Waiting {
 
     private Waiting() {}
 
-    /** For what is bounded by a vote's time-out: not interruptible, but a pending interrupt is kept. */
+    /** Waits for a step that a node timeout bounds. It ignores interrupts but keeps the flag. */
     public static <T> T on(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();
@@ -26,7 +26,7 @@ public final class Waiting {
         }
     }
 
-    /** Like {@link #on}, but no longer than that by this thread's own clock, whoever completes it; whether it did. */
+    /** Waits without the engine's timers, and returns whether the stage completed. */
     public static boolean atMost(Duration longest, CompletionStage<?> stage) {
         CompletableFuture<?> future = stage.toCompletableFuture();
         boolean interrupted = Thread.interrupted();
@@ -35,7 +35,7 @@ public final class Waiting {
         } catch (InterruptedException again) {
             interrupted = true;
         } catch (ExecutionException | TimeoutException unfinished) {
-            // the answer says so
+            // The return value reports it.
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -43,7 +43,6 @@ public final class Waiting {
         return future.isDone();
     }
 
-    /** For what may take long: an interrupt ends it. */
     public static <T> T interruptiblyOn(Future<T> future) throws InterruptedException {
         try {
             return future.get();
@@ -54,17 +53,23 @@ public final class Waiting {
         }
     }
 
+    /** Unwraps the failure of a dependent stage. */
+    public static Throwable cause(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof CompletionException && cause != null ? cause : failure;
+    }
+
     private static RuntimeException unwrapped(Exception wrapper) {
         Throwable cause = wrapper.getCause();
         if (cause instanceof RuntimeException runtime) {
-            // the engine's exceptions are made on its threads; the caller's stack is what the caller needs to see
+            // The exception has the stack of an engine thread, but callers need their own.
             runtime.addSuppressed(new CallerTrace());
             return runtime;
         }
         return new IllegalStateException(wrapper);
     }
 
-    /** Where the caller stood. */
+    /** Carries the caller's stack trace. */
     private static final class CallerTrace extends Exception {
         private static final long serialVersionUID = 1L;
 

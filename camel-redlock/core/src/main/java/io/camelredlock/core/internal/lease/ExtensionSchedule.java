@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.lease;
+
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.internal.round.OptionRules;
+import io.camelredlock.core.internal.time.Alarm;
+import io.camelredlock.core.internal.time.Timers;
+import java.time.Duration;
+
+/**
+ * When the engine extends a lease by itself, and to which ttl (S-L3). All leases of an engine are due on one grid, so that more
+ * leases need no more round trips. Confined to the serial executor of the lease.
+ */
+final class ExtensionSchedule {
+
+    /** A lock that is held only briefly is released within this time, and so costs no extra round. */
+    private static final long SOON_NANOS = Duration.ofMillis(20).toNanos();
+
+    private final Timers timers;
+    private final RedlockOptions options;
+    private final LeaseState lease;
+    private final Alarm next;
+    private boolean automatic;
+    private long holdUntil;
+
+    ExtensionSchedule(Timers timers, RedlockOptions options, LeaseState lease) {
+        this.timers = timers;
+        this.options = options;
+        this.lease = lease;
+        this.next = new Alarm(timers, lease.serial());
+    }
+
+    void restart(boolean autoExtend, Duration maxHold) {
+        automatic = autoExtend;
+        holdUntil = timers.nowNotAhead() + maxHold.toNanos();
+        next.cancel();
+    }
+
+    boolean isAutomatic() {
+        return automatic;
+    }
+
+    /** Waits for {@code extendPeriod}, or less if the ttl is short or a mandate has cut the lease short. */
+    void afterPeriod(Runnable step) {
+        if (automatic) {
+            long ttl = options.ttl().toNanos();
+            long asked = Math.min(ttl, lease.validity().ttl().toNanos());
+            long period = (long) (options.extendPeriod().toNanos() * ((double) asked / ttl));
+            long missing = Math.max(0, asked - lease.leftOnNodes().toNanos() - period / 2);
+            after(Math.max(period / 10, period - missing), step);
+        }
+    }
+
+    void afterFailure(Runnable step) {
+        if (automatic) {
+            long pause = options.nodeTimeout().toNanos() / 4;
+            after(pause + timers.jitter(pause), step);
+        }
+    }
+
+    void soon(Runnable step) {
+        after(Math.min(grid(), SOON_NANOS), step);
+    }
+
+    /** Schedules the step unless another one is due earlier. */
+    void after(long delayNanos, Runnable step) {
+        if (!lease.hasEnded()) {
+            next.setIfSooner(timers.aligned(delayNanos, grid()), step);
+        }
+    }
+
+    private long grid() {
+        return options.extendPeriod().toNanos() / 10;
+    }
+
+    void cancel() {
+        next.cancel();
+    }
+
+    /**
+     * The ttl for the engine's own rounds. An automatic extension asks for at least the requested ttl, within {@code maxHold}. Any
+     * other round asks for the time that is left, so that healing does not prolong the lease.
+     */
+    Duration ttl() {
+        Duration left = lease.leftOnNodes();
+        if (!automatic) {
+            return left;
+        }
+        long ttl = lease.request().ttl().toNanos();
+        long allowed =
+                holdUntil - timers.nowNotAhead() + lease.validity().drift().toNanos();
+        lease.reachedMaxHold(allowed <= ttl);
+        return Duration.ofNanos(Math.min(Math.max(ttl, left.toNanos()), allowed));
+    }
+
+    /** The ttl that adds this much to the remaining time. */
+    Duration ttlAdding(Duration added) {
+        OptionRules.atLeast("added", added, Duration.ofMillis(1));
+        OptionRules.atMost("added", added, "maxTtl", options.maxTtl());
+        return added.plusNanos(lease.remainingNanos()).plus(lease.validity().drift());
+    }
+}

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.lease;
+
+import io.camelredlock.core.Command;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Loss;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.time.Alarm;
+import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.internal.time.Validity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deadline of a lease and why it ended. An ended lease never becomes valid again (S-L2).
+ *
+ * <p>Any thread may read the state and end the lease. Other changes, and the copies, are confined to {@link #serial}.
+ */
+public final class LeaseState {
+
+    private static final Loss EXPIRED =
+            Losses.of(Loss.Reason.EXPIRED, "no extension reached a quorum before the deadline");
+
+    private final Timers timers;
+    private final LeaseRequest request;
+    private final LeaseCopies copies;
+    private final InlineSerialExecutor serial;
+    private final Alarm expiry;
+    private final AtomicReference<@Nullable Loss> loss = new AtomicReference<>();
+    private final Queue<Consumer<Loss>> endActions = new ConcurrentLinkedQueue<>();
+    private volatile List<Long> fences;
+    private volatile Validity validity;
+    private volatile long deadline;
+    private volatile boolean reachedMaxHold;
+    private volatile Runnable beforeMove = () -> {};
+
+    /** What a quorum granted. */
+    public record Grant(
+            LeaseRequest request, List<Long> fences, LeaseCopies copies, Validity validity, long deadline) {}
+
+    LeaseState(Timers timers, InlineSerialExecutor serial, Grant grant) {
+        this.timers = timers;
+        this.serial = serial;
+        this.expiry = new Alarm(timers, serial);
+        this.request = grant.request();
+        this.copies = grant.copies();
+        this.fences = grant.fences();
+        this.validity = grant.validity();
+        this.deadline = grant.deadline();
+    }
+
+    public LeaseRequest request() {
+        return request;
+    }
+
+    List<String> names() {
+        return request.resources().stream().map(Resource::name).toList();
+    }
+
+    LeaseCopies copies() {
+        return copies;
+    }
+
+    InlineSerialExecutor serial() {
+        return serial;
+    }
+
+    public List<Long> fences() {
+        return fences;
+    }
+
+    void fences(List<Long> minted) {
+        fences = minted;
+    }
+
+    /** The ttl of the latest round, with its drift allowance. */
+    Validity validity() {
+        return validity;
+    }
+
+    public long remainingNanos() {
+        return hasEnded() ? 0 : Math.max(0, deadline - timers.now());
+    }
+
+    /** How long the nodes keep the keys at least. */
+    Duration leftOnNodes() {
+        return validity.drift().plusNanos(deadline - timers.nowNotAhead());
+    }
+
+    /** Returns the deadline that an extension starting now can reach. A shorter ttl applies at once, whatever the nodes answer. */
+    long startExtension(Validity asked) {
+        long reachable = asked.deadline(timers.nowNotAhead());
+        validity = asked;
+        if (reachable - deadline < 0) {
+            beforeMove.run();
+            deadline = reachable;
+            watchDeadline();
+        }
+        return reachable;
+    }
+
+    void extendTo(long nanos) {
+        beforeMove.run();
+        deadline = Validity.later(deadline, nanos);
+    }
+
+    /** Runs the check before each move of the deadline, for a user whose own limit lies before the deadline. */
+    public void beforeMove(Runnable check) {
+        beforeMove = check;
+    }
+
+    void reachedMaxHold(boolean reached) {
+        reachedMaxHold = reached;
+    }
+
+    /** Checks the clock. The first thread to see that the deadline has passed ends the lease, without waiting for the timer. */
+    public boolean isValid() {
+        if (!hasEnded() && deadline - timers.now() <= 0) {
+            end(reachedMaxHold ? Losses.of(Loss.Reason.HELD_TOO_LONG, "maxHold " + request.maxHold()) : EXPIRED);
+        }
+        return !hasEnded();
+    }
+
+    /** Does not check the clock. */
+    boolean hasEnded() {
+        return loss.get() != null;
+    }
+
+    public @Nullable Loss loss() {
+        return loss.get();
+    }
+
+    /** The exception for a call on a lease that has ended. */
+    LeaseLostException lostException() {
+        return new LeaseLostException(names(), Objects.requireNonNull(loss.get()));
+    }
+
+    /** Ends the lease without releasing its keys (S-L4). The first reason stays. */
+    public void end(Loss why) {
+        if (loss.compareAndSet(null, why)) {
+            serial.run(expiry::cancel);
+            runEndActions();
+        }
+    }
+
+    /** Runs a short action of the engine once, on any thread, when the lease ends or if it has ended. */
+    public void onEnd(Consumer<Loss> action) {
+        endActions.add(action);
+        runEndActions(); // the lease may have ended already
+    }
+
+    private void runEndActions() {
+        Loss why = loss.get();
+        if (why != null) {
+            for (Consumer<Loss> action = endActions.poll(); action != null; action = endActions.poll()) {
+                action.accept(why);
+            }
+        }
+    }
+
+    /** Sets the timer for the deadline. Extensions leave it alone: it sets itself again when it fires too early. */
+    void watchDeadline() {
+        if (!hasEnded()) {
+            expiry.set(deadline - timers.nowNotAhead(), () -> {
+                if (isValid()) {
+                    watchDeadline();
+                }
+            });
+        }
+    }
+
+    /** A command for the node's copy. Null if it has none, or if the lease has ended: the keys may belong to an adopter. */
+    @Nullable
+    Command command(NodeGroup nodes, int node, Verb verb, Duration ttl, List<Long> counters) {
+        return copies.isPresent(node) && !hasEnded()
+                ? nodes.command(verb, request.resources(), List.of(copies.token(node)), ttl, counters)
+                : null;
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.lease;
+
+import io.camelredlock.core.Loss;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.internal.time.UserCallbacks;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the leases of an engine and keeps track of those that are held. Thread-safe. */
+public final class Leases {
+
+    private final HeldLease.Shared shared;
+    private final Timers timers;
+    private final RedlockOptions options;
+    private final Set<HeldLease> held = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable Loss suspension;
+
+    public Leases(NodeGroup nodes, NodeTrust trust, Timers timers, UserCallbacks callbacks, RedlockOptions options) {
+        this.shared = new HeldLease.Shared(nodes, trust, callbacks, ConcurrentHashMap.newKeySet());
+        this.timers = timers;
+        this.options = options;
+    }
+
+    /** Creates a lease that is not held yet. */
+    public HeldLease create(LeaseState.Grant grant) {
+        return new HeldLease(shared, timers, options, grant);
+    }
+
+    /** Starts to hold the lease with these fencing tokens. */
+    public void hold(HeldLease lease, List<Long> fences) {
+        lease.start(fences);
+        held.add(lease);
+        lease.state().onEnd(loss -> held.remove(lease));
+        endIfSuspended();
+    }
+
+    public int count() {
+        return held.size();
+    }
+
+    /** A node votes again. It may have lost keys, which the next extensions restore. */
+    public void nodeAvailable() {
+        held.forEach(HeldLease::extendSoon);
+    }
+
+    /** Ends every lease without releasing it, including those granted before {@link #resume}. */
+    public void suspend(Loss why) {
+        suspension = why;
+        endIfSuspended();
+    }
+
+    public void resume() {
+        endIfSuspended();
+        suspension = null;
+    }
+
+    private void endIfSuspended() {
+        Loss why = suspension;
+        if (why != null) {
+            held.forEach(lease -> lease.state().end(why));
+        }
+    }
+
+    /** Releases every lease. Completes when these releases and all earlier ones have ended. */
+    public CompletableFuture<Void> close() {
+        held.forEach(lease -> {
+            lease.state().end(Losses.CLOSED);
+            lease.giveBack();
+        });
+        return CompletableFuture.allOf(shared.releases().toArray(CompletableFuture<?>[]::new));
+    }
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.round;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Call;
+import io.camelredlock.core.Command;
+import io.camelredlock.core.Environment;
+import io.camelredlock.core.Evidence;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Metrics;
+import io.camelredlock.core.Node;
+import io.camelredlock.core.NodeLists;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Scheduler;
+import io.camelredlock.core.Token;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.takeover.NodeHistories;
+import io.camelredlock.core.internal.takeover.Quorum;
+import io.camelredlock.core.internal.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The nodes of an engine, numbered from 0: builds their commands, sends them and turns answers into votes. Thread-safe. */
+public final class NodeGroup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeGroup.class);
+
+    private final List<Node> nodes;
+    private final Quorum quorum;
+    private final RedlockOptions options;
+    private final NodeTrust trust;
+    private final Timers timers;
+    private final Metrics metrics;
+    private final RandomGenerator random;
+
+    public NodeGroup(NodeLists lists, RedlockOptions options, NodeTrust trust, Timers timers, Environment environment) {
+        this.nodes = lists.all();
+        this.quorum = Quorum.of(lists);
+        this.options = options;
+        this.trust = trust;
+        this.timers = timers;
+        this.metrics = GuardedMetrics.of(environment.metrics());
+        this.random = environment.random();
+        int count = lists.nodes().size();
+        if (count % 2 == 0) {
+            LOG.info("{} nodes tolerate no more failures than {}: an odd number is better", count, count - 1);
+        }
+    }
+
+    public List<Node> all() {
+        return nodes;
+    }
+
+    public int size() {
+        return nodes.size();
+    }
+
+    public String name(int node) {
+        return nodes.get(node).name();
+    }
+
+    public Quorum quorum() {
+        return quorum;
+    }
+
+    /** How long one vote may take. */
+    public Duration timeout() {
+        return options.nodeTimeout();
+    }
+
+    public Metrics metrics() {
+        return metrics;
+    }
+
+    /** Rejects a request that no attempt could satisfy. */
+    public void check(LeaseRequest request) {
+        checkTtl(request.ttl());
+        request.resources().forEach(this::check);
+    }
+
+    /** Rejects a resource whose name cannot be a key. */
+    public void check(Resource resource) {
+        nodes.get(0).check(resource);
+    }
+
+    public void checkTtl(Duration ttl) {
+        if (!ttl.equals(options.ttl())) { // the options have checked their own
+            OptionRules.ttl(ttl, options.drift());
+            OptionRules.atMost("ttl", ttl, "maxTtl", options.maxTtl());
+            OptionRules.atMost("ttl", ttl, "previousMaxTtl", options.previousMaxTtl());
+        }
+    }
+
+    public Token newToken() {
+        return Tokens.next(random);
+    }
+
+    public Command command(Verb verb, List<Resource> resources, List<Token> tokens, Duration ttl, List<Long> fences) {
+        return new Command(verb, resources, tokens, ttl.toMillis(), fences, options.memberId());
+    }
+
+    /** A release or undo of keys that may have been extended to the longest ttl. */
+    public Command removal(Verb verb, List<Resource> resources, List<Token> tokens) {
+        return command(verb, resources, tokens, options.maxTtl(), List.of());
+    }
+
+    /** Sends a command outside of any round and ignores the vote. */
+    public void send(int node, Command command) {
+        submit(node, call(node, command, answer -> {}));
+    }
+
+    /** Records what a node showed of its data and clock. */
+    public void observe(int node, Evidence evidence) {
+        trust.histories().observe(node, evidence);
+    }
+
+    Call call(int node, Command command, Consumer<Answer> recipient) {
+        return new Call(command, answer -> {
+            observe(node, answer.evidence());
+            recipient.accept(answer);
+        });
+    }
+
+    /** Like {@link Node#submit}. If the node throws, only its vote fails. */
+    Optional<Answer> submit(int node, Call call) {
+        Optional<Answer> refusal = trust.histories().refusal(node, call.command());
+        if (refusal.isPresent()) {
+            send(node, NodeHistories.look(call.command()));
+            return refusal;
+        }
+        try {
+            return nodes.get(node).submit(call);
+        } catch (RuntimeException | Error broken) {
+            return Optional.of(Answer.failed("the node's client failed: " + broken));
+        }
+    }
+
+    Vote vote(int node, Verb verb, Answer answer) {
+        return trust.checked(verb, Votes.vote(name(node), answer));
+    }
+
+    Scheduler.Timer startTimeout(Duration timeout, Runnable task) {
+        return timers.after(timeout.toNanos(), task);
+    }
+
+    /** Starts to measure a round; null without metrics, so that they cost nothing then. */
+    @Nullable
+    RoundMeter startMeter() {
+        return metrics == Metrics.NONE ? null : new RoundMeter(metrics, timers, quorum);
+    }
+}

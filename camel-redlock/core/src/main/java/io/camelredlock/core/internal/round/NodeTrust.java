@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.round;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.NodeLists;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.Ticker;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.takeover.GrantTrust;
+import io.camelredlock.core.internal.takeover.Incarnations;
+import io.camelredlock.core.internal.takeover.NodeClocks;
+import io.camelredlock.core.internal.takeover.NodeHistories;
+import io.camelredlock.core.internal.takeover.Quorum;
+import io.camelredlock.core.internal.takeover.TakeoverRule;
+import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.internal.time.PassedTime;
+import io.camelredlock.core.internal.time.Validity;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+
+/** Decides whether a node's reply counts, what it proves, and how long it supports a lease. Thread-safe. */
+public final class NodeTrust {
+
+    private final RedlockOptions options;
+    private final PassedTime time;
+    private final TakeoverRule rule;
+    private final NodeClocks clocks;
+    private final NodeHistories histories;
+    private final Mandates mandates;
+    private final FencingProposals proposals;
+    private final Validity usualValidity;
+
+    public NodeTrust(NodeLists lists, RedlockOptions options, Ticker ticker) {
+        Quorum quorum = Quorum.of(lists);
+        long slackMillis = Allowance.fencingSlack(options).toMillis();
+        this.options = options;
+        this.time = new PassedTime(ticker);
+        this.rule = new TakeoverRule(
+                options.takeover(), quorum, Allowance.longestHold(options).toNanos());
+        this.clocks = new NodeClocks(quorum, slackMillis, time);
+        this.histories = new NodeHistories(lists.all(), options, time, clocks);
+        this.mandates = new Mandates(quorum, options, ticker);
+        this.proposals = new FencingProposals(clocks, time, slackMillis);
+        this.usualValidity = new Validity(options.ttl(), Allowance.drift(options, options.ttl()));
+    }
+
+    public TakeoverRule rule() {
+        return rule;
+    }
+
+    public NodeHistories histories() {
+        return histories;
+    }
+
+    public Mandates mandates() {
+        return mandates;
+    }
+
+    /** The clock that measures takeover waits. */
+    public PassedTime passedTime() {
+        return time;
+    }
+
+    /** How long a reply may take and still show whether the node's clock is right. */
+    public Duration slowestLook() {
+        return options.slowestLook();
+    }
+
+    public Validity validity(Duration ttl) {
+        return ttl.equals(usualValidity.ttl()) ? usualValidity : new Validity(ttl, Allowance.drift(options, ttl));
+    }
+
+    /** Whether the grant proves that no other lease relies on the node. */
+    public GrantTrust judge(int node, Vote grant) {
+        return histories.judge(node, grant.answer());
+    }
+
+    /** Leaves out the nodes with a wrong clock. The grant itself may have been the first reply to show that. */
+    public BitSet withRightClocks(BitSet granted) {
+        return clocks.right(granted);
+    }
+
+    /** The data set that voted. Classic Redlock does not distinguish data sets. */
+    public Incarnation incarnation(Vote vote) {
+        return options.takeover() == Takeover.CLASSIC
+                ? Incarnation.UNKNOWN
+                : vote.answer().evidence().incarnation();
+    }
+
+    /** Turns a grant into a failure if its mandate has expired, or if a loss of the node's data would go unnoticed. */
+    Vote checked(Verb verb, Vote vote) {
+        if (vote.kind() != Vote.Kind.GRANTED || !reliesOnKeptGrants(verb)) {
+            return vote;
+        }
+        if (options.takeover() == Takeover.CLASSIC || Incarnations.isKnown(incarnation(vote))) {
+            return mandates.checked(vote);
+        }
+        String why = vote.answer().evidence().neverClean();
+        return Votes.vote(
+                vote.node(),
+                Answer.failed("agreed, but the engine cannot check that it keeps its data"
+                        + (why.isEmpty() ? "" : ": " + why) + " (option takeover)"));
+    }
+
+    /** Whether a vote for this verb is only good while the node keeps its data. */
+    public static boolean reliesOnKeptGrants(Verb verb) {
+        return switch (verb) {
+            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, VERIFY -> true;
+            case RELEASE, UNDO, INSPECT, FORCE, STAND -> false;
+        };
+    }
+
+    /** Proposes a fencing token for each resource; none without fencing. */
+    public List<Long> proposeFences(LeaseRequest request) {
+        return options.fencing() ? proposals.next(request.resources().size()) : List.of();
+    }
+
+    public void sawFences(List<Long> fences) {
+        proposals.saw(fences);
+    }
+}
