@@ -5,51 +5,98 @@ import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Ticker;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.ServerIdentities;
 import io.camelredlock.jedis.internal.node.CallQueue;
 import io.camelredlock.jedis.internal.node.JedisNode;
-import io.camelredlock.jedis.internal.script.ClusterId;
+import io.camelredlock.jedis.internal.node.SharedServer;
 import io.camelredlock.jedis.internal.script.NodeSettings;
+import io.camelredlock.jedis.internal.topology.AddressLocator;
+import io.camelredlock.jedis.internal.topology.Cell;
+import io.camelredlock.jedis.internal.topology.ClusterWitnesses;
+import io.camelredlock.jedis.internal.topology.MasterLocator;
+import io.camelredlock.jedis.internal.topology.NodeUri;
+import io.camelredlock.jedis.internal.topology.NodeUriParser;
+import io.camelredlock.jedis.internal.topology.SentinelLocator;
+import io.camelredlock.jedis.internal.topology.TopologySettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
-/** Makes the nodes of an engine. Stateless. */
+/** Creates the nodes of an engine. Stateless. */
 public final class JedisNodes {
+
+    private record Planned(NodeUri uri, MasterLocator locator, String cellTag) {}
 
     private JedisNodes() {}
 
     /**
-     * One node for each configured address, in their order, those of {@code previousNodes} alone last. None is connected before it
-     * is started.
+     * Creates one node for each address and each Sentinel group, and three for a Redis Cluster. They keep the configured order; nodes
+     * that are only in {@code previousNodes} come last. A node connects when it is started.
      *
-     * @param options how they are reached
-     * @param engine what is agreed with the engine
-     * @param threads runs the loops of the nodes: one task for each, and one more when it is first watched. Each may run until
-     *     its node is closed, so the threads must not be bounded in number
+     * @param options how to reach the servers
+     * @param engine the options of the engine
+     * @param threads runs the background tasks. A task may run until its node is closed, so the number of threads must be unbounded
      * @param ticker the clock
      */
     public static List<Node> create(JedisOptions options, RedlockOptions engine, Executor threads, Ticker ticker) {
-        NodeSettings settings = new NodeSettings(options, engine, threads, ticker);
-        List<NodeAddress> addresses = options.addresses();
-        ServerIdentities identities = new ServerIdentities(addresses);
-        List<Node> nodes = new ArrayList<>();
-        for (int index = 0; index < addresses.size(); index++) {
-            nodes.add(new JedisNode(settings, addresses.get(index), new CallQueue(ticker, identities, index)));
-        }
-        return List.copyOf(nodes);
+        return lists(options, engine, threads, ticker).all();
     }
 
-    /** The same nodes, as the lists they stand in. */
+    /** Creates the same nodes as {@link #create}, grouped into {@code nodes} and {@code previousNodes}. */
     public static NodeLists lists(JedisOptions options, RedlockOptions engine, Executor threads, Ticker ticker) {
-        List<Node> all = create(options, engine, threads, ticker);
-        return new NodeLists(in(options.nodes(), all), in(options.previousNodes(), all));
+        NodeSettings settings = new NodeSettings(options, engine, threads, ticker);
+        CredentialsSource credentials = new CredentialsSource(options, threads, ticker);
+        List<Planned> plan = plan(new TopologySettings(options, engine, threads, ticker, credentials));
+        boolean mayShare = plan.size() == 2
+                && options.nodes().size() == 1
+                && options.previousNodes().size() == 1;
+        ServerIdentities identities = new ServerIdentities(
+                plan.stream().map(node -> node.locator().name()).toList(), mayShare);
+        SharedServer shared = new SharedServer(identities);
+        List<Node> current = new ArrayList<>();
+        List<Node> previous = new ArrayList<>();
+        for (int index = 0; index < plan.size(); index++) {
+            Planned planned = plan.get(index);
+            Node node = new JedisNode(
+                    settings.inCell(planned.cellTag()),
+                    planned.locator(),
+                    credentials,
+                    new CallQueue(ticker, identities, index),
+                    shared);
+            if (contains(options.nodes(), planned.uri())) {
+                current.add(node);
+            }
+            if (contains(options.previousNodes(), planned.uri())) {
+                previous.add(node);
+            }
+        }
+        return new NodeLists(current, previous);
     }
 
-    private static List<Node> in(List<String> list, List<Node> all) {
-        Set<String> names = Set.copyOf(ClusterId.names(list));
-        return all.stream().filter(node -> names.contains(node.name())).toList();
+    private static List<Planned> plan(TopologySettings settings) {
+        List<String> nodes = settings.jedis().nodes();
+        Stream<NodeUri> retired =
+                NodeUriParser.parse(settings.jedis().previousNodes()).stream().filter(uri -> !contains(nodes, uri));
+        return Stream.concat(NodeUriParser.parse(nodes).stream(), retired)
+                .flatMap(uri -> plan(uri, settings))
+                .toList();
+    }
+
+    private static Stream<Planned> plan(NodeUri uri, TopologySettings settings) {
+        return switch (uri.kind()) {
+            case ADDRESS ->
+                Stream.of(new Planned(uri, new AddressLocator(uri.addresses().get(0), settings), ""));
+            case SENTINEL -> Stream.of(new Planned(uri, new SentinelLocator(uri, settings), ""));
+            case CLUSTER -> {
+                ClusterWitnesses cluster = new ClusterWitnesses(uri, settings);
+                yield Stream.of(Cell.values()).map(cell -> new Planned(uri, cluster.locator(cell), cell.tag()));
+            }
+        };
+    }
+
+    private static boolean contains(List<String> list, NodeUri uri) {
+        return NodeUriParser.parse(list).stream().anyMatch(entry -> entry.name().equals(uri.name()));
     }
 }

@@ -24,6 +24,9 @@ final class ArchitectureTest {
             "io.camelredlock.jedis", List.of("connection", "topology", "script", "data", "node"));
 
     @ArchTest
+    static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.jedis");
+
+    @ArchTest
     static final ArchRule JEDIS_KNOWS_NO_CAMEL = classes()
             .should()
             .onlyDependOnClassesThat()

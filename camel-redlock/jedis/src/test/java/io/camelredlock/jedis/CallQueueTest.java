@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Outcome;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.ServerIdentities;
 import io.camelredlock.jedis.internal.connection.Sleeper;
 import io.camelredlock.jedis.internal.node.CallQueue;
@@ -22,8 +21,7 @@ class CallQueueTest {
 
     private static final long LONG = Duration.ofSeconds(60).toNanos();
 
-    private final ServerIdentities identities =
-            new ServerIdentities(List.of(new NodeAddress("a", 1, false), new NodeAddress("b", 2, false)));
+    private final ServerIdentities identities = new ServerIdentities(List.of("a:1", "b:2"), false);
     private final CallQueue intake = new CallQueue(Conversation.TICKER, identities, 1);
     private final Call acquire = new Call(Conversation.acquire("job", Conversation.token(1)), answer -> {});
     private final Call release = new Call(Conversation.release("job", Conversation.token(1)), answer -> {});

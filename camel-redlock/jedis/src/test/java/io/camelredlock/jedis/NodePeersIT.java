@@ -13,6 +13,7 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
 import io.camelredlock.jedis.internal.connection.Cause;
+import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.node.Handshake;
 import io.camelredlock.testkit.RedisNode;
@@ -159,14 +160,16 @@ class NodePeersIT {
     @Test
     void aNodeThatAnsweredBeforeIsNotSaidToWantTls() throws Exception {
         JedisOptions options = Engines.at(redis.address()).build();
-        Handshake handshake = new Handshake(options.addresses().get(0), options);
-        try (NodeConnection first = handshake.newConnection()) {
+        Handshake handshake =
+                new Handshake(options, new CredentialsSource(options, Runnable::run, Conversation.TICKER));
+        try (NodeConnection first = handshake.newConnection(options.addresses().get(0))) {
             first.open();
             handshake.forCommands(first);
         }
         redis.kill();
         try (ServerSocket dying = new ServerSocket(redis.port(), 50, InetAddress.getLoopbackAddress());
-                NodeConnection second = handshake.newConnection()) {
+                NodeConnection second =
+                        handshake.newConnection(options.addresses().get(0))) {
             Thread peer = new Thread(() -> hangUpOnAll(dying));
             peer.start();
             second.open();

@@ -7,6 +7,7 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.node.Batch;
@@ -31,15 +32,16 @@ final class PassiveSession implements AutoCloseable {
 
     PassiveSession(NodeSettings settings) {
         JedisOptions options = settings.jedis();
-        Handshake handshake = new Handshake(options.addresses().get(0), options);
-        connection = handshake.newConnection();
+        Handshake handshake =
+                new Handshake(options, new CredentialsSource(options, Runnable::run, Conversation.TICKER));
+        connection = handshake.newConnection(options.addresses().get(0));
         scripts = new ScriptCalls(settings);
         callbacks = new Callbacks(JedisNodes.create(options, settings.engine(), Runnable::run, Conversation.TICKER)
                 .get(0));
         memory = new DataCheck(settings);
         connection.open();
         memory.identify(handshake.forCommands(connection));
-        handshake.leaveScripts(connection);
+        handshake.loadScripts(connection);
         memory.look(connection);
     }
 

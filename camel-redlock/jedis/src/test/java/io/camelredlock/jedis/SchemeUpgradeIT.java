@@ -47,7 +47,7 @@ final class SchemeUpgradeIT {
     private PassiveSession connect(int scheme) {
         JedisOptions options = JedisOptions.builder().nodes(redis.address()).build();
         return new PassiveSession(
-                new NodeSettings(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER, scheme));
+                new NodeSettings(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER, scheme, ""));
     }
 
     @Test

@@ -4,15 +4,13 @@ package io.camelredlock.jedis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Outcome;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.ServerIdentities;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ServerIdentitiesTest {
 
-    private final ServerIdentities identities = new ServerIdentities(
-            List.of(new NodeAddress("a", 1, false), new NodeAddress("b", 2, false), new NodeAddress("c", 3, false)));
+    private final ServerIdentities identities = new ServerIdentities(List.of("a:1", "b:2", "c:3"), false);
 
     @Test
     void differentServersAllVote() {

@@ -21,7 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
 /** Speaks TLS before a Redis server that does not, with a certificate of its own for one host name. */
 final class TlsFront implements AutoCloseable {
 
-    private static final String STORE_PASSWORD = "changeit";
+    static final String STORE_PASSWORD = "changeit";
 
     private final SSLContext context;
     private final SSLServerSocket server;
@@ -39,6 +39,12 @@ final class TlsFront implements AutoCloseable {
 
     static TlsFront of(String host, int port, String certifiedName, Path folder)
             throws IOException, GeneralSecurityException, InterruptedException {
+        return new TlsFront(context(certifiedName, folder), host, port);
+    }
+
+    /** Creates a certificate in the folder, and a context that presents and trusts it. */
+    static SSLContext context(String certifiedName, Path folder)
+            throws IOException, GeneralSecurityException, InterruptedException {
         Path store = folder.resolve(certifiedName + ".p12");
         makeCertificate(certifiedName, store);
         KeyStore keys = KeyStore.getInstance("PKCS12");
@@ -51,7 +57,7 @@ final class TlsFront implements AutoCloseable {
         trusted.init(keys);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(own.getKeyManagers(), trusted.getTrustManagers(), null);
-        return new TlsFront(context, host, port);
+        return context;
     }
 
     /** For clients that trust the certificate. */

@@ -25,6 +25,8 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         MEMBERS,
         /** Every call for the time being. */
         NODE,
+        /** Every call, until the cluster serves the slot again or names another master (S-K3). */
+        SLOT,
         /** What the node is: it has to be inspected again. */
         ROLE,
         /** The connection: it is of no use. */
@@ -38,12 +40,12 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
 
     /** The codes that are told apart. In scripts, Redis 6.2 puts them behind words of its own. */
     private static final Pattern CODE =
-            Pattern.compile("\\b(READONLY|MASTERDOWN|LOADING|MOVED|ASK|CLUSTERDOWN|CROSSSLOT|OOM"
+            Pattern.compile("\\b(READONLY|MASTERDOWN|LOADING|MOVED|ASK|TRYAGAIN|CLUSTERDOWN|CROSSSLOT|OOM"
                     + "|MISCONF|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|DENIED|BUSY|WRONGTYPE|NOSCRIPT)\\b");
 
     private static final String NO_PERMISSION = "no permission: ";
-    private static final String NO_CLUSTER =
-            "cluster mode is not supported: list independent masters, none of them a member of a Redis Cluster";
+    private static final String CLUSTER_DOWN =
+            "its Redis Cluster is down (CLUSTERDOWN); with cluster-require-full-coverage no, healthy shards keep voting";
 
     /** All that an ACL user needs to be allowed, besides the keys and channels. */
     public static final String PERMISSIONS = MissingPermission.COMMANDS;
@@ -63,7 +65,10 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
             case "READONLY" -> role("it is a replica (READONLY): only masters vote");
             case "MASTERDOWN" -> role("it is a replica that has lost its master (MASTERDOWN): only masters vote");
             case "LOADING" -> role("it is loading its data (LOADING)");
-            case "MOVED", "ASK", "CLUSTERDOWN", "CROSSSLOT" -> role(NO_CLUSTER);
+            case "MOVED" -> slot("its Redis Cluster has the slot on another master (MOVED)");
+            case "ASK", "TRYAGAIN" -> slot("its Redis Cluster is migrating the slot (ASK or TRYAGAIN)");
+            case "CLUSTERDOWN" -> slot(CLUSTER_DOWN);
+            case "CROSSSLOT" -> slot("it is a member of a Redis Cluster: write redis-cluster:// before its address");
             case "OOM" -> node("it is out of memory and refuses writes (OOM): raise its maxmemory");
             case "MISCONF" -> node("it refuses writes because it cannot save its data (MISCONF): see its log");
             case "NOREPLICAS" ->
@@ -112,6 +117,9 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
     }
 
     private static ErrorReply withoutCode(String message) {
+        if (message.contains("the cluster is down")) {
+            return slot(CLUSTER_DOWN);
+        }
         if (message.contains("max number of clients")) {
             return connection("it refuses connections: its limit is reached (maxclients)");
         }
@@ -137,6 +145,10 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
 
     private static ErrorReply role(String reason) {
         return new ErrorReply(Concern.ROLE, true, reason);
+    }
+
+    private static ErrorReply slot(String reason) {
+        return new ErrorReply(Concern.SLOT, true, reason);
     }
 
     private static ErrorReply node(String reason) {

@@ -29,22 +29,22 @@ public final class MissingPermission extends JedisDataException {
     }
 
     /** The same error, or what it means if it is about a permission. */
-    static JedisDataException explained(JedisDataException error, JedisOptions options) {
+    static JedisDataException explained(JedisDataException error, JedisOptions options, Credentials user) {
         String message = String.valueOf(error.getMessage());
-        return REFUSAL.matcher(message).find() ? new MissingPermission(missing(message, options)) : error;
+        return REFUSAL.matcher(message).find() ? new MissingPermission(missing(message, options, user)) : error;
     }
 
-    private static String missing(String message, JedisOptions options) {
-        String user = options.username().isEmpty() ? "default" : options.username();
+    private static String missing(String message, JedisOptions options, Credentials user) {
+        String cell = options.nodes().get(0).contains("-cluster://") ? "{?m}" : "";
         String prefix = options.keyPrefix();
         String names = prefix.endsWith(":") ? prefix.substring(0, prefix.length() - 1) : prefix;
         String line = "; allow it by ACL SETUSER " + user + " ";
         if (KEY.matcher(message).find()) {
             return "access to the keys of keyPrefix '" + prefix + "'" + line
-                    + (names.isEmpty() ? "~*" : "~" + names + "* ~{" + names + "*");
+                    + (names.isEmpty() ? "~*" : "~" + cell + names + "* ~" + cell + "{" + names + "*");
         }
         if (CHANNEL.matcher(message).find()) {
-            return "access to the channels of keyPrefix '" + prefix + "'" + line + "&" + names + "*";
+            return "access to the channels of keyPrefix '" + prefix + "'" + line + "&" + cell + names + "*";
         }
         Matcher command = COMMAND.matcher(message);
         return (command.find() ? "the command " + command.group(1) : "a command that a script calls") + line + COMMANDS;

@@ -2,6 +2,7 @@
 package io.camelredlock.jedis.internal.connection;
 
 import io.camelredlock.jedis.JedisOptions;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -19,6 +20,7 @@ public final class NodeConnection extends Connection implements Sleeper {
     private final NodeSocket socket;
     private final JedisOptions options;
     private final boolean mayWantTls;
+    private Credentials credentials = Credentials.NONE;
     private boolean isOpened;
     private boolean isAnswered;
     private boolean hasInput;
@@ -62,6 +64,39 @@ public final class NodeConnection extends Connection implements Sleeper {
         sendCommand(arguments);
     }
 
+    /** Sends {@code AUTH} unless the connection already uses these credentials, and returns the server's refusal. */
+    public Optional<JedisDataException> authenticate(Credentials wanted) {
+        if (wanted.equals(credentials)) {
+            return Optional.empty();
+        }
+        sendAuth(wanted);
+        flush();
+        return readAuth(wanted);
+    }
+
+    /** Puts {@code AUTH} into the buffer. */
+    public void sendAuth(Credentials wanted) {
+        if (wanted.username().isEmpty()) {
+            send(RedisCommand.AUTH, wanted.password());
+        } else {
+            send(RedisCommand.AUTH, wanted.username(), wanted.password());
+        }
+    }
+
+    /** Reads the reply to {@link #sendAuth}, and returns the server's refusal. */
+    public Optional<JedisDataException> readAuth(Credentials sent) {
+        if (read() instanceof JedisDataException refusal) {
+            return Optional.of(refusal);
+        }
+        credentials = sent;
+        return Optional.empty();
+    }
+
+    /** The credentials that the server last accepted. */
+    public Credentials credentials() {
+        return credentials;
+    }
+
     /** Sends the buffer; without it a batch over several nodes would be sequential. */
     @Override
     public void flush() {
@@ -80,7 +115,7 @@ public final class NodeConnection extends Connection implements Sleeper {
             throw mayWantTls && !isAnswered ? Cause.ofFirst(broken) : broken;
         } catch (JedisDataException error) {
             isAnswered = true;
-            return MissingPermission.explained(error, options);
+            return MissingPermission.explained(error, options, credentials);
         }
     }
 

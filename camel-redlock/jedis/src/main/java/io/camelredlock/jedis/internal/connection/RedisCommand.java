@@ -8,6 +8,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
 public enum RedisCommand implements ProtocolCommand {
     AUTH,
     CLIENT,
+    CLUSTER,
     EVAL,
     EVALSHA,
     HELLO,
@@ -15,6 +16,7 @@ public enum RedisCommand implements ProtocolCommand {
     PING,
     SCRIPT,
     SELECT,
+    SENTINEL,
     SUBSCRIBE,
     UNSUBSCRIBE;
 

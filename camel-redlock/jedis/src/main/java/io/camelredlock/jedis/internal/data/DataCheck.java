@@ -14,6 +14,7 @@ import io.camelredlock.jedis.internal.script.DataMarker;
 import io.camelredlock.jedis.internal.script.MaintenanceCalls;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptReply;
+import io.camelredlock.jedis.internal.topology.AddressLocator;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -226,13 +227,15 @@ public final class DataCheck {
         return mandateNanos == null ? byAddress : new Mandate(OptionalLong.of(mandateNanos.getAsLong()), Duration.ZERO);
     }
 
-    /** Other clients reach the former master until the address has moved for them, and notice that within {@code maxTtl} (S-D3). */
+    /** Other clients reach the former master until the address has moved for them, and notice that at their next check (S-D3). */
     private Duration predecessorLag() {
         Duration lag = settings.jedis().addressLag();
         if (lag == null) {
             lag = replication.wasPromoted() ? DEFAULT_ADDRESS_LAG : Duration.ZERO;
         }
-        return lag.isZero() ? lag : lag.plus(settings.engine().longestMaxTtl());
+        return lag.isZero()
+                ? lag
+                : lag.plus(AddressLocator.checkValidity(settings.engine().longestMaxTtl()));
     }
 
     private static NodeInfo info(@Nullable Object reply) {

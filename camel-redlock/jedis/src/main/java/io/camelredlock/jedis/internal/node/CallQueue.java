@@ -27,7 +27,7 @@ public final class CallQueue {
     private final PendingReleases owed = new PendingReleases();
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final AtomicReference<@Nullable Sleeper> sleeper = new AtomicReference<>();
-    private volatile NodeState standing = NodeState.STARTING;
+    private volatile NodeState state = NodeState.STARTING;
     private volatile boolean isClosed;
     private volatile boolean isPoked;
 
@@ -45,7 +45,7 @@ public final class CallQueue {
         if (refusal.isEmpty()) {
             calls.add(call);
             // The node may have stopped taking calls meanwhile. The thread that removes the call then answers it.
-            refusal = isClosed ? CLOSED : standing.refusal(verb);
+            refusal = isClosed ? CLOSED : state.refusal(verb);
             if (refusal.isEmpty() || !calls.remove(call)) {
                 notifySleeper(Sleeper::callQueued);
                 return Optional.empty();
@@ -59,7 +59,7 @@ public final class CallQueue {
 
     /** The answer, if the node refuses this verb at present. */
     Optional<Answer> refusal(Verb verb) {
-        Optional<Answer> refusal = standing.refusal(verb);
+        Optional<Answer> refusal = state.refusal(verb);
         return refusal.isPresent() || verb.isRelease() ? refusal : identities.refused(index);
     }
 
@@ -72,13 +72,13 @@ public final class CallQueue {
         return owed;
     }
 
-    NodeState standing() {
-        return standing;
+    NodeState state() {
+        return state;
     }
 
     /** Applies to new calls; the node's thread answers those in the queue. */
     public void become(NodeState next) {
-        standing = next;
+        state = next;
     }
 
     /** Records the server's id, which is empty if unknown. */

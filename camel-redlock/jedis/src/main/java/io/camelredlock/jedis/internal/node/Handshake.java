@@ -3,6 +3,8 @@ package io.camelredlock.jedis.internal.node;
 
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.WireProtocol;
+import io.camelredlock.jedis.internal.connection.Credentials;
+import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.ErrorReply.Concern;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
@@ -12,6 +14,7 @@ import io.camelredlock.jedis.internal.connection.RedisCommand;
 import io.camelredlock.jedis.internal.script.Scripts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -19,30 +22,31 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** How a connection to one node begins: its first words are sent at once and answered at once. */
 public final class Handshake {
 
-    private final NodeAddress address;
+    private final CredentialsSource credentials;
     private final JedisOptions options;
     private volatile boolean hasAnswered;
 
-    public Handshake(NodeAddress address, JedisOptions options) {
-        this.address = address;
+    public Handshake(JedisOptions options, CredentialsSource credentials) {
+        this.credentials = credentials;
         this.options = options;
     }
 
     /** A connection to the node, not opened yet. A node that has answered without TLS does not want it when it hangs up. */
-    public NodeConnection newConnection() {
+    public NodeConnection newConnection(NodeAddress address) {
         return new NodeConnection(address, options, !address.tls() && !hasAnswered);
     }
 
     /** For a connection that carries commands: signs in and asks the node what it is. */
     public NodeInfo forCommands(NodeConnection connection) {
-        greet(connection);
+        Credentials user = credentials.fetch();
+        greet(connection, user);
         boolean hasDatabase = options.database() > 0;
         if (hasDatabase) {
             connection.send(RedisCommand.SELECT, Integer.toString(options.database()));
         }
         int questions = askAll(connection);
         connection.flush();
-        readGreeting(connection);
+        readGreeting(connection, user);
         if (hasDatabase) {
             readOk(connection);
         }
@@ -56,7 +60,7 @@ public final class Handshake {
      * few enough to be written at once, or a node that hangs up on strangers is not heard to say why. A proxy has no place for
      * them.
      */
-    public void leaveScripts(NodeConnection connection) {
+    public void loadScripts(NodeConnection connection) {
         if (options.proxy()) {
             return;
         }
@@ -69,10 +73,15 @@ public final class Handshake {
     }
 
     /** For a connection that listens. */
-    void forSubscriptions(NodeConnection connection) {
-        greet(connection);
+    void forSubscriptions(NodeConnection connection, Credentials user) {
+        greet(connection, user);
         connection.flush();
-        readGreeting(connection);
+        readGreeting(connection, user);
+    }
+
+    /** Authenticates an open connection again if the credentials have changed, and returns the refusal. */
+    Optional<JedisDataException> renew(NodeConnection connection) {
+        return connection.authenticate(credentials.latest());
     }
 
     /** Asks a node again what it is. */
@@ -105,11 +114,10 @@ public final class Handshake {
         }
     }
 
-    private void greet(NodeConnection connection) {
-        if (signsIn() && options.username().isEmpty()) {
-            connection.send(RedisCommand.AUTH, options.password());
-        } else if (signsIn()) {
-            connection.send(RedisCommand.AUTH, options.username(), options.password());
+    private void greet(NodeConnection connection, Credentials user) {
+        connection.open();
+        if (!user.isEmpty()) {
+            connection.sendAuth(user);
         }
         if (isResp3()) {
             connection.send(RedisCommand.HELLO, "3"); // not before AUTH: a stranger is refused
@@ -119,9 +127,11 @@ public final class Handshake {
         }
     }
 
-    private void readGreeting(NodeConnection connection) {
-        if (signsIn()) {
-            readOk(connection);
+    private void readGreeting(NodeConnection connection, Credentials user) {
+        if (!user.isEmpty()) {
+            connection.readAuth(user).ifPresent(refusal -> {
+                throw refusal;
+            });
         }
         if (isResp3()) {
             readOk(connection);
@@ -129,10 +139,6 @@ public final class Handshake {
         if (hasName()) {
             readAny(connection, 1); // a courtesy, for which some users lack the permission
         }
-    }
-
-    private boolean signsIn() {
-        return !options.password().isEmpty();
     }
 
     private boolean isResp3() {
@@ -150,7 +156,7 @@ public final class Handshake {
     }
 
     /** Errors that end every conversation are thrown, others are values. */
-    static List<@Nullable Object> readAny(NodeConnection connection, int replies) {
+    private static List<@Nullable Object> readAny(NodeConnection connection, int replies) {
         List<@Nullable Object> read = new ArrayList<>();
         for (int i = 0; i < replies; i++) {
             Object reply = connection.read();
@@ -161,11 +167,5 @@ public final class Handshake {
             read.add(reply);
         }
         return read;
-    }
-
-    /** The node's address. */
-    @Override
-    public String toString() {
-        return address.toString();
     }
 }

@@ -7,16 +7,20 @@ import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.connection.CredentialsSource;
+import io.camelredlock.jedis.internal.connection.LoopThread;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ProxyRules;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
+import io.camelredlock.jedis.internal.topology.MasterLocator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One Redis server: takes commands for the thread that speaks to it, and turns them away when that is of no use. */
 public final class JedisNode implements Node {
@@ -25,42 +29,61 @@ public final class JedisNode implements Node {
     private static final long WRITE_GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final NodeSettings settings;
-    private final NodeAddress address;
+    private final MasterLocator locator;
+    private final CredentialsSource credentials;
+    private final SharedServer shared;
     private final Keys keys;
-    private final CallQueue intake;
+    private final CallQueue queue;
     private final Callbacks callbacks;
     private final Subscriptions subscriptions;
     private final TroubleLog trouble;
-    private final PeerSettings notes;
+    private final PeerSettings peers;
     private final NodeLoop loop;
     private final LoopThread thread;
     private final LoopThread listening;
     private volatile boolean isStarted;
     private volatile boolean isListening;
 
-    public JedisNode(NodeSettings settings, NodeAddress address, CallQueue intake) {
+    public JedisNode(
+            NodeSettings settings,
+            MasterLocator locator,
+            CredentialsSource credentials,
+            CallQueue queue,
+            SharedServer shared) {
         this.settings = settings;
-        this.address = address;
+        this.locator = locator;
+        this.credentials = credentials;
+        this.shared = shared;
         this.keys = settings.keys();
-        this.intake = intake;
+        this.queue = queue;
         this.callbacks = new Callbacks(this);
-        Handshake handshake = new Handshake(address, settings.jedis());
-        this.subscriptions = new Subscriptions(handshake, callbacks, keys, settings.ticker(), intake);
-        this.trouble = new TroubleLog("Node " + address, "gives no vote", "votes again");
+        Handshake handshake = new Handshake(settings.jedis(), credentials);
+        this.subscriptions = new Subscriptions(name(), handshake, callbacks, settings, queue);
+        this.trouble = new TroubleLog("Node " + name(), "gives no vote", "votes again");
         ScriptCalls scripts = new ScriptCalls(settings);
-        this.notes = new PeerSettings(settings, trouble);
+        this.peers = new PeerSettings(settings, trouble);
         GrantCheck grants = new GrantCheck(trouble, settings.checkPeriodNanos());
         Patience patience =
                 new Patience(settings.nodeTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(settings.readTimeoutMillis()));
         this.loop = new NodeLoop(new NodeParts(
-                settings, handshake, intake, callbacks, subscriptions, scripts, notes, trouble, grants, patience));
+                settings,
+                locator,
+                handshake,
+                queue,
+                callbacks,
+                subscriptions,
+                scripts,
+                peers,
+                trouble,
+                grants,
+                patience));
         this.thread = new LoopThread(settings.threads(), loop, this::refused);
         this.listening = new LoopThread(settings.threads(), subscriptions, subscriptions::refused);
     }
 
     @Override
     public String name() {
-        return address.toString();
+        return locator.name();
     }
 
     @Override
@@ -71,6 +94,7 @@ public final class JedisNode implements Node {
     @Override
     public void start(NodeListener listener) {
         callbacks.listen(listener);
+        locator.onChange(loop::masterChanged);
         isStarted = true;
         keepRunning();
     }
@@ -91,46 +115,50 @@ public final class JedisNode implements Node {
             return Optional.of(
                     Answer.failed("stalled: no answer for " + TimeUnit.NANOSECONDS.toMillis(waitingNanos) + " ms"));
         }
-        return intake.offer(call);
+        return shared.submit(call, queue::offer);
     }
 
     @Override
     public void watch(Resource resource) {
-        if (!settings.engine().notifications() || intake.isClosed()) {
+        if (!settings.engine().notifications() || queue.isClosed()) {
             return;
         }
         subscriptions.watch(resource);
         isListening = true;
         keepRunning();
-        intake.poke();
+        queue.poke();
     }
 
     @Override
     public void unwatch(Resource resource) {
         subscriptions.unwatch(resource);
-        intake.poke();
+        queue.poke();
     }
 
     @Override
     public String condition() {
         keepRunning();
-        String condition = intake.isClosed() ? "closed" : intake.standing().condition();
+        String condition = queue.isClosed() ? "closed" : queue.state().condition();
         if (!condition.equals("ok")) {
             return condition;
         }
-        String doubt = intake.refusal(Verb.ACQUIRE).map(Answer::reason).orElseGet(trouble::cause);
+        String doubt = queue.refusal(Verb.ACQUIRE).map(Answer::reason).orElseGet(trouble::cause);
         return doubt.isEmpty() ? condition : doubt;
     }
 
     @Override
     public String remark() {
-        return notes.remark();
+        return Stream.of(locator.remark(), peers.remark())
+                .filter(remark -> !remark.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     @Override
     public void close() {
-        intake.close();
+        queue.close();
         subscriptions.close();
+        locator.close();
+        credentials.close();
         if (!isOver(thread)) {
             loop.hangUp();
             isOver(thread);
@@ -140,7 +168,7 @@ public final class JedisNode implements Node {
 
     @Override
     public String toString() {
-        return "Node " + address;
+        return "Node " + name();
     }
 
     /**
@@ -148,7 +176,7 @@ public final class JedisNode implements Node {
      * asks anything of the node sees to it, as nobody else can be relied on then.
      */
     private void keepRunning() {
-        if (isStarted && !intake.isClosed()) {
+        if (isStarted && !queue.isClosed()) {
             thread.start();
             if (isListening) {
                 listening.start();
@@ -158,7 +186,7 @@ public final class JedisNode implements Node {
 
     private void refused(Throwable cause) {
         String reason = "its thread cannot be started: " + cause;
-        intake.become(NodeState.disconnected(reason));
+        queue.become(NodeState.disconnected(reason));
         trouble.failing(reason, settings.ticker().nanosNotAhead());
     }
 

@@ -3,6 +3,7 @@ package io.camelredlock.jedis.internal.node;
 
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
+import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.Backoff;
 import io.camelredlock.jedis.internal.connection.Cause;
 import io.camelredlock.jedis.internal.connection.Sleeper;
@@ -14,126 +15,160 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.exceptions.JedisException;
 
-/**
- * What the one thread of a node does: one session after the other, in the background and for ever, and answers for what could not
- * be delivered.
- */
-public final class NodeLoop implements Runnable {
+/** The thread of one node. It runs one session after another, and answers the calls that no session could deliver. */
+final class NodeLoop implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
 
     private final NodeParts parts;
-    private final CallQueue intake;
+    private final CallQueue queue;
     private final Backoff backoff = new Backoff(new SplittableRandom());
     private volatile @Nullable NodeSession session;
+    private volatile boolean hasNewMaster;
 
     NodeLoop(NodeParts parts) {
         this.parts = parts;
-        this.intake = parts.intake();
+        this.queue = parts.queue();
     }
 
-    /** Until the intake is closed and empty, whatever is thrown meanwhile. */
+    /** Runs until the queue is closed and empty, whatever is thrown meanwhile. */
     @Override
     public void run() {
         if (session != null) {
-            disconnected(session, "an error ended its thread"); // which may not have got so far
+            disconnected("an error ended its thread");
         }
-        while (!intake.isClosed()) {
+        while (!queue.isClosed()) {
             try {
-                hold(new NodeSession(parts));
-            } catch (RuntimeException | Error unforeseen) {
-                recover(unforeseen);
+                runSession();
+            } catch (RuntimeException | Error unexpected) {
+                recover(unexpected);
             }
         }
         answerQueued("closed");
     }
 
-    /** For how long an answer has been waited for; 0 if none is. From any thread. */
+    /** How long the current reply has been outstanding; 0 if none is. Any thread may call this. */
     long waitingNanos() {
-        NodeSession present = session;
-        return present == null ? 0 : present.waitingNanos();
+        NodeSession current = session;
+        return current == null ? 0 : current.waitingNanos();
     }
 
-    /** Ends the present connection at once. From any thread. */
+    /** Ends the current connection at once. Any thread may call this. */
     void hangUp() {
-        NodeSession present = session;
-        if (present != null) {
-            present.close();
+        NodeSession current = session;
+        if (current != null) {
+            current.close();
         }
     }
 
-    private void hold(NodeSession present) {
-        session = present;
+    /** Moves the node to its new master without a pause. Any thread may call this. */
+    void masterChanged() {
+        hasNewMaster = true;
+        NodeSession current = session;
+        if (current != null) {
+            current.closeIfReplaced();
+        }
+        queue.poke();
+    }
+
+    private void runSession() {
+        session = null;
+        hasNewMaster = false;
+        NodeSession current = null;
         try {
-            present.serve();
-            // The node hung up or was late, but nothing was lost by it: what waits goes on waiting.
-            intake.become(NodeState.STARTING);
-            if (parts.patience().isOver()) {
-                parts.patience().replaced();
-                LOG.info("Node {} answered too late several times in a row, reconnecting", parts.handshake());
-            }
+            current = new NodeSession(parts, parts.locator().bind());
+            session = current;
+            current.serve();
+            ended(current);
         } catch (JedisException failure) {
             if (failure.getCause() instanceof SocketTimeoutException) {
                 parts.patience().replaced();
             }
-            // Without the exception itself: a server's message may repeat what it was sent, passwords too.
-            disconnected(present, Cause.of(failure));
+            disconnected(current == null ? Cause.of(failure) : current.explain(failure));
         } finally {
-            present.close();
+            hangUp();
         }
-        if (present.isProven()) {
-            backoff.reset(); // it was a good connection, so the next attempt is made at once
+        if (isProven()) {
+            backoff.reset();
         } else {
             pause();
         }
     }
 
-    /** After something that no connection should throw. */
-    private void recover(Throwable unforeseen) {
-        String cause = String.valueOf(unforeseen);
-        intake.become(NodeState.disconnected(cause));
-        if (parts.trouble().isNews("unexpected " + cause, parts.now())) {
-            LOG.error("Unexpected error on node {}, reconnecting", parts.handshake(), unforeseen);
+    private void ended(NodeSession last) {
+        if (last.isReplica()) {
+            queue.become(queue.state().hungUp());
+            queue.identify("");
+            answerQueued(queue.state().refusal(Verb.ACQUIRE).orElseThrow());
+        } else {
+            queue.become(NodeState.STARTING); // No call was lost, so the queued ones wait for the next connection.
         }
-        disconnected(session, cause);
+        if (parts.patience().isOver()) {
+            parts.patience().replaced();
+            LOG.info(
+                    "Node {} answered too late several times in a row, reconnecting",
+                    parts.locator().name());
+        }
+    }
+
+    private void recover(Throwable unexpected) {
+        String cause = String.valueOf(unexpected);
+        queue.become(NodeState.disconnected(cause));
+        if (parts.trouble().isNews("unexpected " + cause, parts.now())) {
+            LOG.error(
+                    "Unexpected error on node {}, reconnecting", parts.locator().name(), unexpected);
+        }
+        disconnected(cause);
         pause();
     }
 
-    private void disconnected(@Nullable NodeSession lost, String cause) {
-        boolean isEnd = intake.isClosed();
-        intake.become(NodeState.disconnected(cause));
-        intake.identify("");
+    private void disconnected(String cause) {
+        NodeSession lost = session;
+        boolean isEnd = queue.isClosed();
+        queue.become(NodeState.disconnected(cause));
+        queue.identify("");
         for (Call call : lost == null ? List.<Call>of() : lost.unanswered()) {
-            fail(call, isEnd ? "closed before it answered" : "connection lost: " + cause);
+            fail(call, Answer.failed(isEnd ? "closed before it answered" : "connection lost: " + cause));
         }
         answerQueued(isEnd ? "closed" : "not connected: " + cause);
-        // After a good connection only if the next attempt, which is made at once, fails as well.
-        if (!isEnd && (lost == null || !lost.isProven())) {
+        // The loss of a good connection is logged only if the immediate next attempt fails as well.
+        if (!isEnd && !isProven()) {
             parts.trouble().failing(cause, parts.now());
         }
     }
 
+    private boolean isProven() {
+        NodeSession last = session;
+        return last != null && last.isProven();
+    }
+
     private void answerQueued(String reason) {
-        for (Call call = intake.poll(); call != null; call = intake.poll()) {
+        answerQueued(Answer.failed(reason));
+    }
+
+    private void answerQueued(Answer refusal) {
+        for (Call call = queue.poll(); call != null; call = queue.poll()) {
             if (call.begin()) {
-                fail(call, reason);
+                fail(call, refusal);
             }
         }
     }
 
-    private void fail(Call call, String reason) {
+    private void fail(Call call, Answer refusal) {
         if (call.command().verb().isRelease()) {
-            intake.owe(call);
+            queue.owe(call);
         }
-        parts.callbacks().answer(call, Answer.failed(reason));
+        parts.callbacks().answer(call, refusal);
     }
 
     private void pause() {
         Sleeper sleeper = Sleeper.plain();
         long until = parts.now() + backoff.nextNanos();
-        for (long left = until - parts.now(); left > 0 && !intake.isClosed(); left = until - parts.now()) {
+        for (long left = until - parts.now();
+                left > 0 && !queue.isClosed() && !hasNewMaster;
+                left = until - parts.now()) {
             parts.subscriptions().tend(until - left);
-            intake.rest(left, sleeper);
+            queue.rest(left, sleeper);
         }
     }
 }

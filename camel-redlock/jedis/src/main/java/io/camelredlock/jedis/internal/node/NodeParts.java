@@ -5,29 +5,32 @@ import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
+import io.camelredlock.jedis.internal.topology.MasterLocator;
 
 /**
- * What the thread of one node works with.
+ * The collaborators of one node that outlive its connections.
  *
- * @param settings of all nodes of the engine
- * @param handshake how a connection to this node begins
- * @param intake where its calls come from
- * @param callbacks where its answers go
- * @param subscriptions the other connection, which it tends
- * @param scripts what is said
- * @param notes whether its clients differ
- * @param trouble what operators are told
- * @param grants whether it grants
- * @param patience when a late connection is replaced
+ * @param settings the node's settings
+ * @param locator finds the master
+ * @param handshake opens connections
+ * @param queue holds the submitted calls
+ * @param callbacks passes answers to the engine
+ * @param subscriptions the second connection, on which the node's thread writes
+ * @param scripts encodes commands
+ * @param peers compares settings with other clients
+ * @param trouble logs problems for operators
+ * @param grants tracks whether the server grants locks
+ * @param patience decides when to replace a slow connection
  */
-public record NodeParts(
+record NodeParts(
         NodeSettings settings,
+        MasterLocator locator,
         Handshake handshake,
-        CallQueue intake,
+        CallQueue queue,
         Callbacks callbacks,
         Subscriptions subscriptions,
         ScriptCalls scripts,
-        PeerSettings notes,
+        PeerSettings peers,
         TroubleLog trouble,
         GrantCheck grants,
         Patience patience) {

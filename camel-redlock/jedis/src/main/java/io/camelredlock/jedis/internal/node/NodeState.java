@@ -37,6 +37,11 @@ public final class NodeState {
                 Optional.of(Answer.failed(reason + "; the release follows")));
     }
 
+    /** The same state without a connection, so that releases are refused as well and delivered later. */
+    NodeState hungUp() {
+        return new NodeState(condition, refusal, refusal);
+    }
+
     /** In words, {@code ok} if it votes. */
     String condition() {
         return condition;

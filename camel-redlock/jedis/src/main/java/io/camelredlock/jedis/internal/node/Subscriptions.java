@@ -7,10 +7,13 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.internal.connection.Backoff;
 import io.camelredlock.jedis.internal.connection.Cause;
+import io.camelredlock.jedis.internal.connection.Credentials;
+import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.script.Keys;
+import io.camelredlock.jedis.internal.script.NodeSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +38,9 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 public final class Subscriptions implements Runnable {
 
+    /** The server and user of the command connection. A subscribed connection cannot send AUTH, so a new user needs a new one. */
+    record Target(NodeAddress address, String runId, Credentials credentials) {}
+
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
     private static final long PING_PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
@@ -45,30 +51,33 @@ public final class Subscriptions implements Runnable {
     /** After an error reply: a missing permission does not come by itself. */
     private static final long PAUSE_AFTER_REFUSAL_NANOS = Duration.ofSeconds(5).toNanos();
 
+    private final String name;
     private final Handshake handshake;
     private final Callbacks callbacks;
     private final Keys keys;
     private final Ticker ticker;
-    private final CallQueue intake;
+    private final CallQueue queue;
     private final TroubleLog trouble;
     private final Backoff backoff = new Backoff(new SplittableRandom());
     private final Map<String, Resource> wanted = new ConcurrentHashMap<>();
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
+    private volatile @Nullable Target target;
     private volatile @Nullable Thread listener;
     private volatile @Nullable NodeConnection connection;
     private @Nullable NodeConnection writable;
     private long pingedNanos;
     private int refusals;
 
-    Subscriptions(Handshake handshake, Callbacks callbacks, Keys keys, Ticker ticker, CallQueue intake) {
+    Subscriptions(String name, Handshake handshake, Callbacks callbacks, NodeSettings settings, CallQueue queue) {
+        this.name = name;
         this.handshake = handshake;
         this.callbacks = callbacks;
-        this.keys = keys;
-        this.ticker = ticker;
-        this.intake = intake;
-        this.trouble = new TroubleLog(
-                "Node " + handshake, "tells no releases, so waiters go by the clock", "tells releases again");
+        this.keys = settings.keys();
+        this.ticker = settings.ticker();
+        this.queue = queue;
+        this.trouble =
+                new TroubleLog("Node " + name, "tells no releases, so waiters go by the clock", "tells releases again");
     }
 
     /** Wants to hear of the resource; the thread of the node has to come by for it. */
@@ -124,6 +133,18 @@ public final class Subscriptions implements Runnable {
     /** Ends {@link #run} soon. */
     void close() {
         isClosed = true;
+        disconnect();
+    }
+
+    /** Moves the subscriptions if the target has changed. */
+    void follow(Target next) {
+        if (!next.equals(target)) {
+            target = next;
+            disconnect();
+        }
+    }
+
+    private void disconnect() {
         NodeConnection present = connection;
         if (present != null) {
             present.close();
@@ -132,10 +153,17 @@ public final class Subscriptions implements Runnable {
     }
 
     private void listen() {
-        try (NodeConnection fresh = handshake.newConnection()) {
+        Target server = target;
+        if (server == null) {
+            pause(PING_PERIOD_NANOS);
+            return;
+        }
+        try (NodeConnection fresh = handshake.newConnection(server.address())) {
             connection = fresh;
-            fresh.open();
-            handshake.forSubscriptions(fresh);
+            if (isClosed || !server.equals(target)) {
+                return; // The other thread closed the previous connection, not this one.
+            }
+            handshake.forSubscriptions(fresh, server.credentials());
             fresh.setSoTimeout(READ_TIMEOUT_MILLIS);
             begin(fresh);
             while (!isClosed) {
@@ -205,7 +233,7 @@ public final class Subscriptions implements Runnable {
             return;
         }
         String cause = Cause.of(failure);
-        LOG.debug("{} tells no releases for now: {}", handshake, cause);
+        LOG.debug("{} tells no releases for now: {}", name, cause);
         boolean isRefused = failure instanceof JedisDataException;
         if (isRefused && isOursAlone() || !(failure instanceof JedisException)) {
             trouble.failing(cause, ticker.nanosNotAhead());
@@ -215,7 +243,7 @@ public final class Subscriptions implements Runnable {
 
     /** Whether the other connection works all the same; otherwise it has logged the cause, or soon will. */
     private boolean isOursAlone() {
-        return ++refusals > 1 && intake.standing() == NodeState.VOTING;
+        return ++refusals > 1 && queue.state() == NodeState.VOTING;
     }
 
     private void pause(long nanos) {

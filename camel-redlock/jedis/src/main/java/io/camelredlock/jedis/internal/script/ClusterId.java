@@ -38,8 +38,11 @@ public final class ClusterId {
         return !options.clusterId().equals(of(options.nodes()));
     }
 
-    /** The addresses as {@code host:port}, sorted. */
+    /** The sorted names of the entries. Clients may discover a Redis Cluster through different nodes, so its addresses are left out. */
     public static List<String> names(List<String> nodes) {
-        return NodeUriParser.parse(nodes).stream().map(NodeUri::name).sorted().toList();
+        return NodeUriParser.parse(nodes).stream()
+                .map(uri -> uri.kind() == NodeUri.Kind.CLUSTER ? "redis-cluster" : uri.name())
+                .sorted()
+                .toList();
     }
 }

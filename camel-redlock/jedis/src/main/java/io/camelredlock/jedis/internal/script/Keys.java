@@ -15,16 +15,23 @@ public final class Keys {
     /** Ends the helpers of keys for which {@link #META} would give one that another key has, too. */
     private static final String ODD_META = ":meta~";
 
+    private final String cellTag;
     private final String locks;
     private final String leaderships;
     private final String node;
 
     public Keys(String keyPrefix) {
+        this(keyPrefix, "");
+    }
+
+    /** The tag of a cell comes first in every key, so that braces in a prefix or name cannot change the slot (S-K1). */
+    Keys(String keyPrefix, String cellTag) {
+        this.cellTag = cellTag;
         String base = keyPrefix.endsWith(":") ? keyPrefix.substring(0, keyPrefix.length() - 1) : keyPrefix;
         String named = base.isEmpty() ? "redlock" : base;
-        this.locks = keyPrefix;
-        this.leaderships = named + "-leader:";
-        this.node = named + "-node:";
+        this.locks = cellTag + keyPrefix;
+        this.leaderships = cellTag + named + "-leader:";
+        this.node = cellTag + named + "-node:";
     }
 
     /** The key whose value is the token, and the channel that tells its release. */
@@ -40,6 +47,10 @@ public final class Keys {
 
     /** The hash beside it. */
     public String meta(String own) {
+        return cellTag + plainMeta(own.substring(cellTag.length()));
+    }
+
+    private static String plainMeta(String own) {
         if (HashSlot.isTagged(own)) {
             // "{x}" whole: the plain form belongs to the key "x"
             boolean isOnlyTag = own.startsWith("{") && own.indexOf('}') == own.length() - 1;
@@ -83,7 +94,7 @@ public final class Keys {
      */
     public void check(Resource resource) {
         String own = own(resource);
-        if (HashSlot.isTagged(own) && (own.endsWith(META) || own.endsWith(ODD_META))) {
+        if (HashSlot.isTagged(own.substring(cellTag.length())) && (own.endsWith(META) || own.endsWith(ODD_META))) {
             throw refused(resource, "with a hash tag in braces it must not end with '" + META + "'");
         }
         if (resource.space() == Space.LOCK && own.startsWith(leaderships)) {

@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  * @param threads runs the loops; each task ends when its node is closed
  * @param ticker the clock
  * @param scheme the version of keys and scripts, which each release shares with the one before it (S-N3)
+ * @param cellTag the hash tag of the node's cell in a Redis Cluster; otherwise empty
  */
-public record NodeSettings(JedisOptions jedis, RedlockOptions engine, Executor threads, Ticker ticker, int scheme) {
+public record NodeSettings(
+        JedisOptions jedis, RedlockOptions engine, Executor threads, Ticker ticker, int scheme, String cellTag) {
 
     private static final Duration SHORTEST_READ_TIMEOUT = Duration.ofSeconds(1);
 
@@ -35,11 +37,15 @@ public record NodeSettings(JedisOptions jedis, RedlockOptions engine, Executor t
     }
 
     public NodeSettings(JedisOptions jedis, RedlockOptions engine, Executor threads, Ticker ticker) {
-        this(jedis, engine, threads, ticker, Fingerprint.SCHEME);
+        this(jedis, engine, threads, ticker, Fingerprint.SCHEME, "");
+    }
+
+    public NodeSettings inCell(String tag) {
+        return new NodeSettings(jedis, engine, threads, ticker, scheme, tag);
     }
 
     public Keys keys() {
-        return new Keys(jedis.keyPrefix());
+        return new Keys(jedis.keyPrefix(), cellTag);
     }
 
     Fingerprint fingerprint() {

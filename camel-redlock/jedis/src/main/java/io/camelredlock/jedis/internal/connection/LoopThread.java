@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.node;
+package io.camelredlock.jedis.internal.connection;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -20,14 +20,14 @@ public final class LoopThread {
     private final AtomicReference<@Nullable CountDownLatch> running = new AtomicReference<>();
 
     /** {@code whenRefused} is told why the thread could not be started. */
-    LoopThread(Executor threads, Runnable loop, Consumer<Throwable> whenRefused) {
+    public LoopThread(Executor threads, Runnable loop, Consumer<Throwable> whenRefused) {
         this.threads = threads;
         this.loop = loop;
         this.whenRefused = whenRefused;
     }
 
     /** Starts the thread unless it is there. */
-    void start() {
+    public void start() {
         CountDownLatch end = new CountDownLatch(1);
         if (running.get() != null || !running.compareAndSet(null, end)) {
             return;
@@ -41,7 +41,7 @@ public final class LoopThread {
     }
 
     /** Waits until the thread has ended; false if the time is over before. */
-    boolean awaitEnd(long nanos) throws InterruptedException {
+    public boolean awaitEnd(long nanos) throws InterruptedException {
         CountDownLatch end = running.get();
         return end == null || end.await(nanos, TimeUnit.NANOSECONDS);
     }

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.node;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Call;
+import io.camelredlock.core.Evidence;
+import io.camelredlock.core.Verb;
+import io.camelredlock.jedis.internal.connection.Cause;
+import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.connection.NodeInfo;
+import io.camelredlock.jedis.internal.data.DataCheck;
+import io.camelredlock.jedis.internal.topology.MasterLocator.Binding;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks the server behind one connection, and decides whether it may vote. Confined to the node's thread. */
+final class ServerMonitor {
+
+    /** A check that was too slow to measure the server's clock is repeated this many times per period. */
+    private static final int SLOW_CHECKS = 8;
+
+    private final NodeParts parts;
+    private final Binding binding;
+    private final NodeConnection connection;
+    private final ReplyTimer timer;
+    private final BatchSize batchSize;
+    private final DataCheck data;
+    private String runId = "";
+    private boolean isVoting;
+    private boolean isSuspect;
+    private boolean isReplica;
+    private int slowChecks;
+    private long checkedNanos;
+    private long authenticatedNanos;
+
+    ServerMonitor(NodeParts parts, Binding binding, NodeConnection connection, ReplyTimer timer, BatchSize batchSize) {
+        this.parts = parts;
+        this.binding = binding;
+        this.connection = connection;
+        this.timer = timer;
+        this.batchSize = batchSize;
+        this.data = new DataCheck(parts.settings());
+        this.authenticatedNanos = parts.now();
+        if (binding.askedNanos().isPresent()) {
+            data.follow(
+                    Long.parseLong(binding.master().epoch()),
+                    () -> binding.askedNanos().orElseThrow());
+        }
+    }
+
+    /** Opens the connection and inspects the server. */
+    void connect() {
+        NodeInfo found = parts.handshake().forCommands(connection);
+        runId = found.runId();
+        binding.connected(runId);
+        // Cells have separate keys, so one server may vote once for each (S-K1).
+        parts.queue().identify(runId.isEmpty() ? "" : runId + parts.settings().cellTag());
+        timer.stop();
+        moveSubscriptions();
+        admit(identify(found));
+    }
+
+    Batch newBatch(List<Call> calls) {
+        return new Batch(calls, parts.scripts(), data, parts.callbacks());
+    }
+
+    boolean isVoting() {
+        return isVoting;
+    }
+
+    boolean isReplica() {
+        return isReplica;
+    }
+
+    /** Requests a full inspection. */
+    void suspect() {
+        isSuspect = true;
+    }
+
+    boolean isDue() {
+        return isSuspect || (isVoting && data.isDoubtful()) || untilCheckNanos() <= 0;
+    }
+
+    /** Any reply shows that the server is alive, but only a check collects the full evidence. */
+    long untilCheckNanos() {
+        long last = isVoting && !parts.settings().wantsEvidence() ? timer.lastReplyNanos() : checkedNanos;
+        return last + parts.settings().checkPeriodNanos() / (slowChecks > 0 ? SLOW_CHECKS : 1) - parts.now();
+    }
+
+    /** Checks the connection and the server's role, so that a dead connection costs no vote. */
+    void check() {
+        boolean isRoutine = isVoting && !isSuspect;
+        isSuspect = false;
+        timer.start();
+        NodeInfo found = isRoutine ? routine() : identify(parts.handshake().inspect(connection));
+        timer.stop();
+        admit(found);
+    }
+
+    /** Sends {@code AUTH} if the credentials have changed. If the server refuses them, the connection keeps its user for now. */
+    void renewCredentials() {
+        long now = timer.lastReplyNanos();
+        if (now - authenticatedNanos >= parts.settings().checkPeriodNanos()) {
+            authenticatedNanos = now;
+            parts.handshake()
+                    .renew(connection)
+                    .ifPresent(refusal ->
+                            parts.trouble().mention("it refuses the new credentials: " + Cause.of(refusal), now));
+            moveSubscriptions();
+        }
+    }
+
+    private void moveSubscriptions() {
+        parts.subscriptions()
+                .follow(new Subscriptions.Target(binding.master().address(), runId, connection.credentials()));
+    }
+
+    private NodeInfo identify(NodeInfo found) {
+        return data.identify(parts.settings().cellTag().isEmpty() ? found : found.asCell());
+    }
+
+    private NodeInfo routine() {
+        return parts.settings().wantsEvidence()
+                ? collectEvidence()
+                : parts.handshake().check(connection);
+    }
+
+    private NodeInfo collectEvidence() {
+        NodeInfo found = data.look(connection);
+        Evidence seen = data.lookedAt();
+        parts.callbacks().observed(seen);
+        if (seen.clock().nodeMillis() > 0) {
+            batchSize.answered(1, seen.clock().tookNanos()); // One command takes hardly longer than the round trip.
+        }
+        slowChecks = seen.clock().tookNanos() > parts.settings().slowestLookNanos() ? slowChecks + 1 : 0;
+        String doubt = slowChecks < SLOW_CHECKS ? seen.neverClean() : tooSlow();
+        if (!doubt.isEmpty() && parts.trouble().isNews(doubt, timer.lastReplyNanos())) {
+            parts.grants().doubt("it votes, but the next holder may have to wait: " + doubt);
+        }
+        return found;
+    }
+
+    private String tooSlow() {
+        return "its answers take longer than the " + parts.settings().slowestLookNanos() / 1_000_000
+                + " ms that a check of its clock allows; check the network, or raise driftFactor";
+    }
+
+    private void admit(NodeInfo found) {
+        checkedNanos = timer.lastReplyNanos();
+        if (!found.mayVote()) {
+            isVoting = false;
+            isReplica = found.isReplica();
+            parts.queue().become(NodeState.ineligible(found.refusal()));
+            parts.trouble().failing(found.refusal(), checkedNanos);
+            return;
+        }
+        if (parts.queue().state() != NodeState.VOTING) {
+            parts.handshake().loadScripts(connection);
+            parts.queue().owed().deliver(checkedNanos, calls -> newBatch(calls).run(connection));
+            if (parts.settings().wantsEvidence()) {
+                isSuspect = !collectEvidence().mayVote();
+                timer.stop();
+            }
+            data.blindSpot().ifPresent(parts.trouble()::mentionOnce);
+            parts.queue().become(NodeState.VOTING);
+        }
+        announce();
+    }
+
+    private void announce() {
+        Optional<Answer> duplicate = parts.queue().refusal(Verb.ACQUIRE);
+        boolean wasVoting = isVoting;
+        isVoting = duplicate.isEmpty();
+        duplicate.ifPresent(same -> parts.trouble().failing(same.reason(), timer.lastReplyNanos()));
+        if (isVoting && !wasVoting) {
+            parts.grants().connected();
+            parts.callbacks().available();
+        }
+    }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.topology;
+
+import io.camelredlock.jedis.internal.connection.NodeAddress;
+
+/**
+ * The server that a node follows. A server that is named again in a later epoch is another master (S-M3). Immutable.
+ *
+ * @param address where the server listens
+ * @param epoch the configuration epoch in which the witnesses name it; empty for a plain address
+ */
+public record Master(NodeAddress address, String epoch) {
+
+    @Override
+    public String toString() {
+        return epoch.isEmpty() ? address.toString() : address + " (epoch " + epoch + ")";
+    }
+}

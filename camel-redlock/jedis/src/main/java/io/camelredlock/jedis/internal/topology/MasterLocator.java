@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.topology;
+
+import java.util.OptionalLong;
+
+/** Finds the master of one node, and keeps checking it in the background. Safe for use by several threads. */
+public interface MasterLocator {
+
+    /** The name of the node. It does not change with a fail-over. */
+    String name();
+
+    /** Registers the node, which wakes up whenever its binding may have ended. */
+    void onChange(Runnable wakeUp);
+
+    /**
+     * Chooses the master for a new command connection. May wait for the first answers of the witnesses.
+     *
+     * @throws JedisConnectionException says why no master is known (S-M8)
+     */
+    Binding bind();
+
+    /** Asks the witnesses soon, because the master refused a command (S-M7, S-K2). */
+    default void refresh() {}
+
+    /** Advice for the operator about the topology; empty if there is none. */
+    default String remark() {
+        return "";
+    }
+
+    void close();
+
+    /** The permission to use one connection to one master. */
+    interface Binding {
+
+        Master master();
+
+        /** Reports the run id of the server that the connection reached; empty if the server hides it. */
+        default void connected(String runId) {}
+
+        /** Whether the node may still send commands on this connection. Cheap. */
+        boolean isValid();
+
+        /** When the client began to ask the witnesses that last named this master (S-M1); empty without witnesses. */
+        default OptionalLong askedNanos() {
+            return OptionalLong.empty();
+        }
+
+        /** Adds to the cause of a failed connect where the address came from. */
+        default String explain(String cause) {
+            return cause;
+        }
+    }
+}

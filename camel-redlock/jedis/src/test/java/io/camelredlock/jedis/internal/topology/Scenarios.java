@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.topology;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.DynamicTest;
+
+/** Runs scenarios side by side, because they mostly wait for timeouts. {@code -Dtopology.runs=20} repeats each. */
+final class Scenarios {
+
+    interface Scenario {
+        void run() throws Exception;
+    }
+
+    private static final int AT_ONCE = 5;
+
+    private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    private final List<DynamicTest> tests = new ArrayList<>();
+
+    /** Starts the scenario, unless {@code -Dtopology.only} is set and is no part of its name. */
+    Scenarios add(String name, Scenario scenario) {
+        int runs = name.contains(System.getProperty("topology.only", "")) ? Integer.getInteger("topology.runs", 1) : 0;
+        for (int run = 0; run < runs; run++) {
+            Future<String> result = threads.submit(() -> {
+                scenario.run();
+                return name;
+            });
+            tests.add(DynamicTest.dynamicTest(name, () -> join(result)));
+        }
+        return this;
+    }
+
+    List<DynamicTest> tests() {
+        threads.shutdown();
+        return tests;
+    }
+
+    private static void join(Future<String> result) throws Throwable {
+        try {
+            result.get();
+        } catch (ExecutionException failed) {
+            throw Objects.requireNonNull(failed.getCause());
+        }
+    }
+}
