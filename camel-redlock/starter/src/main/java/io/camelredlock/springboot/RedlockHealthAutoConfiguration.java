@@ -8,11 +8,10 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.PropertySource;
 
 /**
- * Lets the readiness probe ask Camel's health checks, which Spring Boot does not do by itself. The properties are defaults: those of
- * the application win. An application that switched its probes off keeps them off, as a group of health indicators that names a
- * missing one would end its start.
+ * Adds Camel's health checks to the readiness probe, by default properties that the application can override. It backs off if the
+ * application disables its probes, because a group that names a missing indicator fails the start.
  *
- * <p>Spring Boot reads these properties when it makes its own auto-configurations of health, which come later, by their names.
+ * <p>Spring Boot's health auto-configurations see the properties because they sort after this class by name.
  */
 @AutoConfiguration
 @ConditionalOnClass(name = "org.apache.camel.spring.boot.actuate.health.readiness.CamelReadinessStateHealthIndicator")

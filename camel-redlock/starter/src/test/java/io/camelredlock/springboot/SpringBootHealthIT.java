@@ -14,6 +14,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
+import org.apache.camel.CamelContext;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.health.HealthCheckRegistry;
+import org.apache.camel.health.HealthCheckResultBuilder;
+import org.apache.camel.impl.health.AbstractHealthCheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -21,8 +27,10 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** What the probes of a platform see of an application that sets nothing for them. */
+/** The probes of an application that does not configure them. */
 final class SpringBootHealthIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
@@ -30,34 +38,50 @@ final class SpringBootHealthIT {
     private final HttpClient client = HttpClient.newHttpClient();
 
     @Test
-    void withoutRedisTheApplicationIsAliveButNotReady(RedisNodes nodes) {
+    void redisTroubleFailsOnlyReadiness(RedisNodes nodes) {
         try (ConfigurableApplicationContext application = start(nodes)) {
-            await().atMost(Duration.ofSeconds(10)).until(() -> status(application, "readiness") == 200);
+            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
+            await().atMost(PATIENCE).until(() -> get(application, "").body().contains("quorum\":\"true"));
 
             nodes.forEach(RedisNode::kill);
 
-            await().atMost(Duration.ofSeconds(10)).until(() -> status(application, "readiness") == 503);
+            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 503);
             assertThat(status(application, "liveness")).isEqualTo(200);
+            assertThat(status(application, "")).isEqualTo(200);
+            assertThat(get(application, "").body()).contains("quorum\":\"false", "UNKNOWN");
+
+            nodes.forEach(RedisNode::restartEmpty);
+
+            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
         }
     }
 
     @Test
-    void withDetailsOnlyTheApplicationStaysReadyWithoutRedis(RedisNodes nodes) {
+    void detailsOnlyStaysReadyWithoutRedis(RedisNodes nodes) {
         try (ConfigurableApplicationContext application =
                 start(nodes, "camel.cluster.redlock.health-check-mode=detailsOnly")) {
             nodes.forEach(RedisNode::kill);
 
-            await().atMost(Duration.ofSeconds(10))
-                    .until(() -> get(application, "").body().contains("quorum\":\"false"));
-            assertThat(status(application, "readiness")).isEqualTo(200);
+            await().atMost(PATIENCE).until(() -> get(application, "").body().contains("quorum\":\"false"));
+            // The default mode fails after one ttl.
+            await().during(Duration.ofSeconds(2)).atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
         }
     }
 
     @Test
-    void aHealthyMemberShowsItsDetails(RedisNodes nodes) {
+    void otherChecksStillFailTheOverallHealth(RedisNodes nodes) {
         try (ConfigurableApplicationContext application = start(nodes)) {
-            await().atMost(Duration.ofSeconds(10)).until(() -> status(application, "") == 200);
-            assertThat(get(application, "").body()).contains("redlock");
+            await().atMost(PATIENCE).until(() -> status(application, "") == 200);
+
+            HealthCheckRegistry.get(application.getBean(CamelContext.class))
+                    .register(new AbstractHealthCheck("app", "stock") {
+                        @Override
+                        protected void doCall(HealthCheckResultBuilder result, Map<String, Object> options) {
+                            result.down();
+                        }
+                    });
+
+            assertThat(status(application, "")).isEqualTo(503);
         }
     }
 
@@ -66,6 +90,7 @@ final class SpringBootHealthIT {
                 .properties(properties)
                 .properties(
                         "server.port=0",
+                        "server.address=127.0.0.1",
                         "management.endpoint.health.show-details=always",
                         "camel.cluster.redlock.nodes=" + nodes.addresses(),
                         "camel.cluster.redlock.ttl=1s")
@@ -90,5 +115,11 @@ final class SpringBootHealthIT {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class Application {}
+    static class Application extends RouteBuilder {
+
+        @Override
+        public void configure() {
+            from("master:reports:timer:reports").stop();
+        }
+    }
 }
