@@ -7,7 +7,7 @@
   <version>0.2.0</version>
   <packaging>pom</packaging>
 
-  <name>camel-redlock</name>
+  <name>camel-redlock: parent</name>
   <description>Distributed locks and leader election for Apache Camel on independent Redis nodes</description>
   <inceptionYear>2026</inceptionYear>
   <organization>
@@ -19,6 +19,11 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>the camel-redlock authors</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>camel-redlock/bom</module>
@@ -32,12 +37,20 @@
     <module>examples/quickstart</module>
     <module>examples/failover</module>
     <module>examples/workflow</module>
+    <!-- Last, because it reads the test reports of the others. -->
+    <module>.ci/report</module>
   </modules>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- With -Dtest=NAME -am, most modules have no test of that name. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- JVMs for the integration tests of a module. Two run side by side, as these tests mostly wait for leases to expire. -->
+    <it.forks>2</it.forks>
 
     <!-- The client, JUnit, SLF4J, AssertJ and Awaitility follow what this Camel pins. -->
     <camel.version>4.18.0</camel.version>
@@ -76,6 +89,7 @@
     <source-plugin.version>3.4.0</source-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
+    <exec-plugin.version>3.6.2</exec-plugin.version>
     <spotless-plugin.version>3.8.0</spotless-plugin.version>
     <checkstyle-plugin.version>3.6.0</checkstyle-plugin.version>
   </properties>
@@ -273,7 +287,7 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -299,6 +313,7 @@
             <includes>
               <include>**/*IT.java</include>
             </includes>
+            <forkCount>${it.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
@@ -413,7 +428,7 @@
   </build>
 
   <profiles>
-    <!-- A quick turn while writing: no walls, and a folder of its own, so that no class compiled unjudged is taken for a judged one. -->
+    <!-- No linters. It builds into its own folder, or the next full build would take the unchecked classes for up to date. -->
     <profile>
       <id>fast</id>
       <activation>
@@ -425,19 +440,20 @@
         <directory>${project.basedir}/target/fast</directory>
       </build>
     </profile>
-    <!-- For running an example: what it needs is built, test jars too, and nothing is tested. -->
+    <!-- Runs an example: builds its dependencies and skips the tests. -->
     <profile>
       <id>run</id>
       <properties>
         <skipTests>true</skipTests>
       </properties>
     </profile>
-    <!-- The jars of a release, as src-docs/releasing.md has it. -->
+    <!-- Adds sources and Javadoc: see src-docs/releasing.md. -->
     <profile>
       <id>release</id>
       <properties>
         <maven.deploy.skip>false</maven.deploy.skip>
-        <!-- What is not released needs no documentation. -->
+        <javadoc.show>protected</javadoc.show>
+        <!-- Unreleased modules need neither. -->
         <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
         <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
       </properties>
@@ -462,6 +478,9 @@
             <version>${javadoc-plugin.version}</version>
             <configuration>
               <doclint>all,-missing</doclint>
+              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <show>${javadoc.show}</show>
+              <notimestamp>true</notimestamp>
               <quiet>true</quiet>
             </configuration>
             <executions>
@@ -476,9 +495,9 @@
         </plugins>
       </build>
     </profile>
-    <!-- What only judges the code. -->
+    <!-- The linters. Error Prone runs in Maven's JVM, which .mvn/jvm.config opens for it: a forked compiler would start cold each time. -->
     <profile>
-      <id>walls</id>
+      <id>lint</id>
       <activation>
         <property>
           <name>!fast</name>
@@ -517,10 +536,35 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
+            <configuration>
+              <java>
+                <includes>
+                  <include>src/*/java/**/*.java</include>
+                  <!-- These projects have no parent, so the root checks them. -->
+                  <include>examples/quickstart/src/**/*.java</include>
+                  <include>.ci/applications/*/src/**/*.java</include>
+                </includes>
+              </java>
+            </configuration>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>projects-without-parent</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <sourceDirectories combine.self="override">
+                    <sourceDirectory>${project.basedir}/examples/quickstart/src</sourceDirectory>
+                    <sourceDirectory>${project.basedir}/.ci/applications</sourceDirectory>
+                  </sourceDirectories>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Without the parent of the other modules: whoever imports this BOM would import the parent's versions of Camel and JUnit as well. -->
+  <!-- No parent: applications that import this BOM would also import the parent's versions of Camel and JUnit. -->
   <groupId>io.camelredlock</groupId>
   <artifactId>camel-redlock-bom</artifactId>
   <version>0.2.0</version>
@@ -20,6 +20,11 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>the camel-redlock authors</name>
+    </developer>
+  </developers>
 
   <dependencyManagement>
     <dependencies>

@@ -15,12 +15,14 @@
   <description>Runs the tests of the jars, as they are built, with other releases of Camel and Jedis; nothing without a profile</description>
 
   <properties>
-    <!-- Whose tests: the folder and the artifact of a module. -->
+    <!-- The folder and the artifact of the module whose tests run. -->
     <suite>component</suite>
     <suite.artifact>camel-redlock</suite.artifact>
-    <!-- What some releases lack is taken from the one we build on. -->
+    <!-- The version of the Camel modules that a profile cannot get in its own release. -->
     <camel.elsewhere>${camel.version}</camel.elsewhere>
     <compatibility.skip>true</compatibility.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
   </properties>
 
   <dependencyManagement>
@@ -157,6 +159,21 @@
       <artifactId>artemis-jakarta-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.crac</groupId>
+      <artifactId>crac</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -165,8 +182,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Said here, so that the tests of other modules can be skipped by -DskipTests. -->
+          <!-- Set here, so that -DskipTests skips only the other modules. -->
           <skipTests>${compatibility.skip}</skipTests>
+          <failIfNoTests>true</failIfNoTests>
+          <!-- Failsafe merges into an existing summary, so each run needs its own. -->
+          <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
           <dependenciesToScan>
             <dependency>io.camelredlock:${suite.artifact}:test-jar</dependency>
           </dependenciesToScan>
@@ -182,14 +202,15 @@
     </plugins>
   </build>
 
-  <!-- What is left out of each, and why, is said in src-docs/compatibility.md. -->
+  <!-- See src-docs/compatibility.md. -->
   <profiles>
     <profile>
       <id>camel-4.14</id>
       <properties>
         <camel.version>4.14.0</camel.version>
         <compatibility.skip>false</compatibility.skip>
-        <it.test>*IT,*OptionsTest,HandoverTransportTest,RedlockComponentTest,!ExamplesIT#aMain*PropertiesOnly*,!MasterRouteIT#c01*</it.test>
+        <it.test>*IT,*OptionsTest,HandoverTransportTest,RedlockComponentTest</it.test>
+        <excludedGroups>after-camel-4.14</excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -261,7 +282,9 @@
         <camel.elsewhere>4.18.0</camel.elsewhere>
         <compatibility.skip>false</compatibility.skip>
         <!-- The cluster service, policies and the producer. -->
-        <it.test>DescribedServicesTest,!DescribedServicesTest#aBean*AddedOnce,!DescribedServicesTest#environment*,!DescribedServicesTest#thereIs*,LeadershipIT,ClusteredRoutesIT,LeadershipPolicyIT,ListenersIT,MembersIT,RebalancingIT,StoppingContextIT,HealthIT,ManagementIT,EventsIT,NamespaceEventsIT,EngineOptionsTest,PolicyOptionsTest,RedlockComponentTest,OwnEngineIT,LockStepsIT,DynamicKeysIT,ExchangeScopeIT,ManualScopeIT,LockLossIT,LockedBlockIT,HandoverStepsIT</it.test>
+        <it.test>*IT,*Test</it.test>
+        <groups>camel-versions</groups>
+        <excludedGroups>before-camel-4.22</excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -339,24 +362,13 @@
         </plugins>
       </build>
     </profile>
+    <!-- With -Djedis.version=, -Dredis.binary= or both. -->
     <profile>
-      <id>jedis-6</id>
+      <id>jedis</id>
       <properties>
         <suite>jedis</suite>
         <suite.artifact>redlock-jedis</suite.artifact>
-        <jedis.version>6.2.0</jedis.version>
         <compatibility.skip>false</compatibility.skip>
-        <failsafe.excludes>**/CheckpointIT.java,**/StaleHolderIT.java</failsafe.excludes>
-      </properties>
-    </profile>
-    <profile>
-      <id>jedis-8</id>
-      <properties>
-        <suite>jedis</suite>
-        <suite.artifact>redlock-jedis</suite.artifact>
-        <jedis.version>8.0.0</jedis.version>
-        <compatibility.skip>false</compatibility.skip>
-        <failsafe.excludes>**/CheckpointIT.java,**/StaleHolderIT.java</failsafe.excludes>
       </properties>
     </profile>
   </profiles>

@@ -13,6 +13,11 @@
   <name>camel-redlock: Spring Boot starter</name>
   <description>Spring Boot auto-configuration of camel-redlock</description>
 
+  <properties>
+    <!-- The starter has no public types. Its Javadoc describes the auto-configurations. -->
+    <javadoc.show>package</javadoc.show>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <!-- First, so that this module has the same JUnit as the others. -->

@@ -5,7 +5,7 @@
   <groupId>application</groupId>
   <artifactId>camel-4.22</artifactId>
   <version>1</version>
-  <description>Another Camel than camel-redlock is built with, no BOM, and camel-redlock named first</description>
+  <description>A newer Camel than camel-redlock is built with, without a BOM, and with camel-redlock first</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -34,25 +34,4 @@
       <version>2.0.17</version>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <mainClass>application.Application</mainClass>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -12,7 +12,7 @@
   <groupId>application</groupId>
   <artifactId>spring-boot-4.1</artifactId>
   <version>1</version>
-  <description>Camel's starters in the release for Spring Boot 4.1, without camel-bom, and camel-redlock-starter named first</description>
+  <description>Camel's starters for Spring Boot 4.1, without camel-bom, and with camel-redlock-starter first</description>
 
   <dependencies>
     <dependency>
@@ -32,14 +32,6 @@
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -6,21 +6,23 @@ import io.camelredlock.testkit.RedisNodes;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
 
+/** One member. Enter stops it but not its Redis nodes, so that another member takes over. */
 public class Quickstart extends RouteBuilder {
-
     public static void main(String[] args) throws Exception {
-        String nodes = System.getProperty("nodes");
-        if (nodes == null) {
-            nodes = RedisNodes.start(3).addresses();
-            System.out.println("Start another member in a second terminal with -Dnodes=" + nodes);
-        }
+        String given = System.getProperty("nodes");
+        String nodes = given != null ? given : RedisNodes.start(3).addresses();
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes);
-
+        cluster.setTtl(4000);
         Main main = new Main();
         main.bind("cluster", cluster);
         main.configure().addRoutesBuilder(new Quickstart());
-        main.run(args);
+        main.start();
+        System.out.println("Start a second member with -Dnodes=" + nodes + " and press Enter here to fail over.");
+        if (System.in.read() >= 0) {
+            main.stop();
+        }
+        Thread.currentThread().join();
     }
 
     @Override

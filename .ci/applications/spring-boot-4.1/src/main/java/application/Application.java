@@ -4,25 +4,19 @@ package application;
 import org.apache.camel.builder.RouteBuilder;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.context.annotation.Bean;
 
-/** Ends after three orders, each under its lock. */
+/** Processes orders, each under its lock. */
 @SpringBootApplication
-public class Application {
+public class Application extends RouteBuilder {
 
     public static void main(String[] args) {
         SpringApplication.run(Application.class, args);
     }
 
-    @Bean
-    RouteBuilder orders() {
-        return new RouteBuilder() {
-            @Override
-            public void configure() {
-                from("timer:orders?period=100")
-                        .toD("redlock:order-${exchangeProperty.CamelTimerCounter}")
-                        .log("Lock taken, token ${header.CamelRedlockFencingToken}");
-            }
-        };
+    @Override
+    public void configure() {
+        from("timer:orders?period=200")
+                .toD("redlock:order-${exchangeProperty.CamelTimerCounter}")
+                .log("Lock taken, token ${header.CamelRedlockFencingToken}");
     }
 }

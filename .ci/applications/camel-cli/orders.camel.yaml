@@ -1,0 +1,5 @@
+- from:
+    uri: "master:orders:timer:orders?period=1000"
+    steps:
+      - to: "redlock:stock"
+      - log: "Lock taken, token ${header.CamelRedlockFencingToken}"

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package application;
+
+import org.apache.camel.builder.RouteBuilder;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/** Processes orders on the leader, each under its lock. */
+@SpringBootApplication
+public class Application extends RouteBuilder {
+
+    public static void main(String[] args) {
+        SpringApplication.run(Application.class, args);
+    }
+
+    @Override
+    public void configure() {
+        from("master:orders:timer:orders?period=200")
+                .toD("redlock:order-${exchangeProperty.CamelTimerCounter}")
+                .log("Lock taken, token ${header.CamelRedlockFencingToken}");
+    }
+}
