@@ -182,6 +182,17 @@ final class Conversation implements NodeListener, AutoCloseable {
     }
 
     @Override
+    public void released(Node node, Resource resource, int waiters) {
+        events.add(waiters + " waiting");
+        released(node, resource);
+    }
+
+    @Override
+    public void taken(Node node, Resource resource, Answer.Present grant) {
+        events.add("taken by " + grant.holder() + " for " + grant.remainingMillis());
+    }
+
+    @Override
     public void watching(Node node, Resource resource) {
         events.add("watching " + resource.name());
     }

@@ -61,6 +61,29 @@ class SubscriptionsIT extends SingleNodeFixture {
     }
 
     @Test
+    void onlyACrowdHearsWhoWon() {
+        watch(JOB);
+        conversation.ask(acquire("job", MINE));
+        conversation.ask(release("job", MINE));
+        conversation.ask(acquire("job", MINE));
+        for (int i = 0; i < 2; i++) {
+            converse(options().nodes(proxy.address())).node().watch(JOB);
+        }
+        await().atMost(PATIENCE).until(() -> subscribers("redlock:job") == 3);
+
+        conversation.ask(release("job", MINE));
+        conversation.ask(acquire("job", MINE));
+        conversation.ask(undo("job"));
+        conversation.ask(acquire("job", token(2)));
+
+        String taken = "taken by member-1 for 10000";
+        conversation.awaitEvent(taken, 2);
+        assertThat(conversation.events())
+                .filteredOn(event -> !event.matches("available|watching job"))
+                .containsExactly("1 waiting", "released job", "3 waiting", "released job", taken, taken);
+    }
+
+    @Test
     void aFailedReleasePublishesNothing() {
         watch(JOB);
         watch(Resource.lock("last"));

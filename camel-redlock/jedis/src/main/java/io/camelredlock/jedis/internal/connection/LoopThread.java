@@ -28,8 +28,11 @@ public final class LoopThread {
 
     /** Starts the thread unless it is there. */
     public void start() {
+        if (running.get() != null) {
+            return;
+        }
         CountDownLatch end = new CountDownLatch(1);
-        if (running.get() != null || !running.compareAndSet(null, end)) {
+        if (!running.compareAndSet(null, end)) {
             return;
         }
         try {

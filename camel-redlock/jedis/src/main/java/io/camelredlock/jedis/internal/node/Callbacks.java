@@ -9,6 +9,8 @@ import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class Callbacks {
 
     private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
+    private static final Pattern MESSAGE = Pattern.compile("released ([1-9]\\d{0,5})|taken (\\d{1,15}) (.*)");
 
     private final Node node;
     private @Nullable NodeListener listener;
@@ -39,27 +42,46 @@ public final class Callbacks {
     }
 
     synchronized void available() {
-        tell(told -> told.available(node));
+        notifyListener(engine -> engine.available(node));
     }
 
     synchronized void observed(Evidence evidence) {
-        tell(told -> told.observed(node, evidence));
+        notifyListener(engine -> engine.observed(node, evidence));
     }
 
-    synchronized void released(Resource resource) {
-        tell(told -> told.released(node, resource));
+    /** Passes on a message from the channel of a resource; see {@code free.lua}. An unknown message counts as a release. */
+    synchronized void published(Resource resource, String message) {
+        if (message.equals("counting")) {
+            return;
+        }
+        Matcher parts = MESSAGE.matcher(message);
+        try {
+            if (!parts.matches()) {
+                listener().released(node, resource);
+            } else if (parts.group(1) != null) {
+                listener().released(node, resource, Integer.parseInt(parts.group(1)));
+            } else {
+                listener().taken(node, resource, new Answer.Present(parts.group(3), Long.parseLong(parts.group(2))));
+            }
+        } catch (RuntimeException | Error thrown) {
+            report(thrown); // No lambda here: linking it would delay the first takeover of a standby.
+        }
     }
 
     synchronized void watching(Resource resource) {
-        tell(told -> told.watching(node, resource));
+        notifyListener(engine -> engine.watching(node, resource));
     }
 
-    private void tell(Consumer<NodeListener> callback) {
+    private void notifyListener(Consumer<NodeListener> callback) {
         try {
-            callback.accept(Objects.requireNonNull(listener, "not started"));
+            callback.accept(listener());
         } catch (RuntimeException | Error thrown) {
             report(thrown);
         }
+    }
+
+    private NodeListener listener() {
+        return Objects.requireNonNull(listener, "not started");
     }
 
     /** Logs once, because a callback that fails on every answer would fill the log. */

@@ -210,18 +210,18 @@ public final class Subscriptions implements Runnable {
                 && message.size() > 1
                 && message.get(0) instanceof byte[] kind
                 && message.get(1) instanceof byte[] channel) {
-            told(new String(kind, UTF_8), wanted.get(new String(channel, UTF_8)));
+            told(new String(kind, UTF_8), wanted.get(new String(channel, UTF_8)), message.get(message.size() - 1));
         }
     }
 
-    private void told(String kind, @Nullable Resource resource) {
+    private void told(String kind, @Nullable Resource resource, @Nullable Object payload) {
         if (resource == null) {
             return; // not wanted any more, or the answer to a ping
         }
         if (kind.equals("subscribe")) {
             callbacks.watching(resource);
-        } else if (kind.equals("message")) {
-            callbacks.released(resource);
+        } else if (kind.equals("message") && payload instanceof byte[] text) {
+            callbacks.published(resource, new String(text, UTF_8));
         }
     }
 

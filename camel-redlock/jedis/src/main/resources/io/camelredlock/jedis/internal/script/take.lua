@@ -7,7 +7,7 @@ local lowest, highest = (now - longest / 8) * 1024, (now + longest / 8) * 1024 +
 
 for i = 1, count do
   local own, meta, token, proposal = KEYS[2 * i - 1], KEYS[2 * i], ARGV[4 + 2 * i], ARGV[5 + 2 * i]
-  local value, old = try('GET', own), try('HMGET', meta, 'c', 'x', 'v', 'm')
+  local value, old = try('GET', own), try('HMGET', meta, 'c', 'x', 'v', 'm', 'w')
   local counter = not old[1] and 0 or string.find(old[1], '^%d+$') and tonumber(old[1])
   local lastEnd, vanishedEnd = old[2] and tonumber(old[2]) or 0, old[3] and tonumber(old[3]) or 0
   local isForeign = old.err or type(value) == 'table' or not counter or counter > highestCounter
@@ -29,6 +29,9 @@ for i = 1, count do
     if lastEnd > vanishedEnd then -- S-T3: the last holder did not release
       vanishedEnd = lastEnd
       call('HSET', meta, 'v', old[2])
+    end
+    if old[5] then -- a crowd is waiting; see free.lua
+      try('PUBLISH', own, 'taken ' .. ttl .. ' ' .. member)
     end
     if counter < number - number % (HOUR * 1024) then
       renew(meta)
