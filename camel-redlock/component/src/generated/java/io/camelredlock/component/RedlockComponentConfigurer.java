@@ -30,6 +30,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
     public boolean configure(CamelContext camelContext, Object obj, String name, Object value, boolean ignoreCase) {
         RedlockComponent target = (RedlockComponent) obj;
         switch (ignoreCase ? name.toLowerCase() : name) {
+        case "addresslag":
+        case "addressLag": getOrCreateConfiguration(target).setAddressLag(property(camelContext, java.lang.Long.class, value)); return true;
         case "autowiredenabled":
         case "autowiredEnabled": target.setAutowiredEnabled(property(camelContext, boolean.class, value)); return true;
         case "bridgeerrorhandler":
@@ -43,6 +45,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "configuration": target.setConfiguration(property(camelContext, io.camelredlock.component.RedlockConfiguration.class, value)); return true;
         case "connecttimeout":
         case "connectTimeout": getOrCreateConfiguration(target).setConnectTimeout(property(camelContext, java.time.Duration.class, value).toMillis()); return true;
+        case "credentialsprovider":
+        case "credentialsProvider": getOrCreateConfiguration(target).setCredentialsProvider(property(camelContext, redis.clients.jedis.RedisCredentialsProvider.class, value)); return true;
         case "database": getOrCreateConfiguration(target).setDatabase(property(camelContext, int.class, value)); return true;
         case "driftfactor":
         case "driftFactor": getOrCreateConfiguration(target).setDriftFactor(property(camelContext, double.class, value)); return true;
@@ -71,6 +75,10 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "retryDelay": getOrCreateConfiguration(target).setRetryDelay(property(camelContext, java.time.Duration.class, value).toMillis()); return true;
         case "retryjitter":
         case "retryJitter": getOrCreateConfiguration(target).setRetryJitter(property(camelContext, java.time.Duration.class, value).toMillis()); return true;
+        case "sentinelpassword":
+        case "sentinelPassword": getOrCreateConfiguration(target).setSentinelPassword(property(camelContext, java.lang.String.class, value)); return true;
+        case "sentinelusername":
+        case "sentinelUsername": getOrCreateConfiguration(target).setSentinelUsername(property(camelContext, java.lang.String.class, value)); return true;
         case "sslcontextparameters":
         case "sslContextParameters": getOrCreateConfiguration(target).setSslContextParameters(property(camelContext, org.apache.camel.support.jsse.SSLContextParameters.class, value)); return true;
         case "stepdownmargin":
@@ -88,6 +96,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
     @Override
     public Class<?> getOptionType(String name, boolean ignoreCase) {
         switch (ignoreCase ? name.toLowerCase() : name) {
+        case "addresslag":
+        case "addressLag": return java.lang.Long.class;
         case "autowiredenabled":
         case "autowiredEnabled": return boolean.class;
         case "bridgeerrorhandler":
@@ -101,6 +111,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "configuration": return io.camelredlock.component.RedlockConfiguration.class;
         case "connecttimeout":
         case "connectTimeout": return long.class;
+        case "credentialsprovider":
+        case "credentialsProvider": return redis.clients.jedis.RedisCredentialsProvider.class;
         case "database": return int.class;
         case "driftfactor":
         case "driftFactor": return double.class;
@@ -129,6 +141,10 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "retryDelay": return long.class;
         case "retryjitter":
         case "retryJitter": return long.class;
+        case "sentinelpassword":
+        case "sentinelPassword": return java.lang.String.class;
+        case "sentinelusername":
+        case "sentinelUsername": return java.lang.String.class;
         case "sslcontextparameters":
         case "sslContextParameters": return org.apache.camel.support.jsse.SSLContextParameters.class;
         case "stepdownmargin":
@@ -147,6 +163,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
     public Object getOptionValue(Object obj, String name, boolean ignoreCase) {
         RedlockComponent target = (RedlockComponent) obj;
         switch (ignoreCase ? name.toLowerCase() : name) {
+        case "addresslag":
+        case "addressLag": return getOrCreateConfiguration(target).getAddressLag();
         case "autowiredenabled":
         case "autowiredEnabled": return target.isAutowiredEnabled();
         case "bridgeerrorhandler":
@@ -160,6 +178,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "configuration": return target.getConfiguration();
         case "connecttimeout":
         case "connectTimeout": return getOrCreateConfiguration(target).getConnectTimeout();
+        case "credentialsprovider":
+        case "credentialsProvider": return getOrCreateConfiguration(target).getCredentialsProvider();
         case "database": return getOrCreateConfiguration(target).getDatabase();
         case "driftfactor":
         case "driftFactor": return getOrCreateConfiguration(target).getDriftFactor();
@@ -188,6 +208,10 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "retryDelay": return getOrCreateConfiguration(target).getRetryDelay();
         case "retryjitter":
         case "retryJitter": return getOrCreateConfiguration(target).getRetryJitter();
+        case "sentinelpassword":
+        case "sentinelPassword": return getOrCreateConfiguration(target).getSentinelPassword();
+        case "sentinelusername":
+        case "sentinelUsername": return getOrCreateConfiguration(target).getSentinelUsername();
         case "sslcontextparameters":
         case "sslContextParameters": return getOrCreateConfiguration(target).getSslContextParameters();
         case "stepdownmargin":

@@ -2,41 +2,37 @@
 package io.camelredlock.component;
 
 import org.apache.camel.RuntimeCamelException;
+import org.jspecify.annotations.Nullable;
 
-/** An exchange was to adopt a lease from another process and cannot, for good: a redelivery brings the same refusal. */
+/** Thrown when an exchange cannot adopt a lease from another process. A redelivery fails in the same way. */
 public final class HandoverRefusedException extends RuntimeCamelException {
 
     private static final long serialVersionUID = 1L;
 
-    /** What is wrong. Only the last two are known from the nodes; the others are refused before anything is sent. */
+    /** The cause. Only the last two come from the nodes; the step detects the others before any traffic. */
     public enum Reason {
-        /** The message brought no hand-over string. */
+        /** The message carries no hand-over string. */
         MISSING,
-        /** It is none, or something on its way changed or cut it. */
+        /** The text is not a hand-over string, or it was changed in transit. */
         UNREADABLE,
-        /** It is of an engine on other nodes, or under other rules. */
+        /** The string comes from an engine with other nodes or options. */
         FOREIGN,
-        /** It is of a lease that does not hold what the step names. */
+        /** The lease does not cover the resources that the step names. */
         OTHER_RESOURCE,
-        /** Somebody else holds: who adopted it before, or acquired the lock since. A message that came twice looks so. */
+        /** Another holder has adopted the lease or acquired the lock. A duplicate message causes this. */
         TAKEN,
-        /** Nobody holds any more: it was adopted and released, or not adopted in time. */
+        /** The lease has ended: it was adopted and released, or not adopted in time. */
         EXPIRED
     }
 
     private final Reason reason;
 
-    HandoverRefusedException(Reason reason, String message, Throwable cause) {
+    HandoverRefusedException(Reason reason, String message, @Nullable Throwable cause) {
         super("lease not adopted, " + reason + ": " + message, cause);
         this.reason = reason;
     }
 
-    HandoverRefusedException(Reason reason, String message) {
-        super("lease not adopted, " + reason + ": " + message);
-        this.reason = reason;
-    }
-
-    /** What is wrong. */
+    /** Returns the cause. */
     public Reason reason() {
         return reason;
     }

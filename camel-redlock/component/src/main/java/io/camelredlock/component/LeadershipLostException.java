@@ -3,7 +3,7 @@ package io.camelredlock.component;
 
 import org.apache.camel.CamelException;
 
-/** An exchange began on a member that does not lead its namespace (any more), and was refused. */
+/** Thrown when an exchange starts on a member that does not lead its namespace. */
 public final class LeadershipLostException extends CamelException {
 
     private static final long serialVersionUID = 1L;
@@ -11,12 +11,12 @@ public final class LeadershipLostException extends CamelException {
     private final String namespace;
 
     LeadershipLostException(String namespace, String routeId) {
-        super("exchange refused: this member does not lead namespace '" + namespace + "', under which route '" + routeId
-                + "' works");
+        super("exchange refused: this member does not lead namespace '" + namespace + "', required by route '" + routeId
+                + "'");
         this.namespace = namespace;
     }
 
-    /** The namespace that is not led. */
+    /** Returns the namespace that this member does not lead. */
     public String namespace() {
         return namespace;
     }

@@ -5,22 +5,21 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.camel.CamelException;
 
-/** Somebody else held a lock for as long as the exchange would wait, so that its step was not done. */
+/** Thrown when another holder kept a lock until the exchange stopped waiting. */
 public final class LockNotAcquiredException extends CamelException {
 
     private static final long serialVersionUID = 1L;
 
     private final List<String> resources;
 
-    /** {@code holder}: who has it now, as far as is known here. */
     LockNotAcquiredException(List<String> resources, Optional<String> holder) {
-        super("lock " + resources + " not acquired: somebody else held it all the time"
-                + holder.map(known -> ", now " + known).orElse("") + ". Wait longer (timeout), try the"
-                + " exchange again later, or go on without it (failIfNotAcquired=false)");
+        super("lock " + resources + " not acquired: another holder kept it for the whole timeout"
+                + holder.map(known -> ", now " + known).orElse("")
+                + ". Raise timeout, retry the exchange later, or set failIfNotAcquired=false");
         this.resources = List.copyOf(resources);
     }
 
-    /** What was asked for. */
+    /** Returns the requested resources. */
     public List<String> resources() {
         return resources;
     }

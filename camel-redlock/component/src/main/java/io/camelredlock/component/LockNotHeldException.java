@@ -4,7 +4,7 @@ package io.camelredlock.component;
 import java.util.List;
 import org.apache.camel.CamelException;
 
-/** An exchange was to extend or release a lock that it does not hold. Whoever holds it was left alone. */
+/** Thrown when an exchange tries to extend or release a lock that it does not hold. The lock is unchanged. */
 public final class LockNotHeldException extends CamelException {
 
     private static final long serialVersionUID = 1L;
@@ -13,11 +13,11 @@ public final class LockNotHeldException extends CamelException {
 
     LockNotHeldException(List<String> resources, boolean copy) {
         super("this exchange does not hold lock " + resources
-                + (copy ? ": it is a copy of the exchange that does, which alone may extend and release it" : ""));
+                + (copy ? ": it is a copy, and only the original may extend or release the lock" : ""));
         this.resources = List.copyOf(resources);
     }
 
-    /** What was named. */
+    /** Returns the resources that the step named. */
     public List<String> resources() {
         return resources;
     }

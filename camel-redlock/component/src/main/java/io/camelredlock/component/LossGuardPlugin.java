@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.lock.LossGuard;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ContextServicePlugin;
 
 /**
- * Has every route watched for the loss of the lock under which an exchange runs, the routes made before the first redlock
- * endpoint as well. Found by Camel itself; stateless.
+ * Guards all routes against lost locks, including those created before the first redlock endpoint. Camel loads this
+ * plugin.
  */
 public final class LossGuardPlugin implements ContextServicePlugin {
 

@@ -1,41 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.monitor.ComponentReport;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedResource;
 
-/** The engine of a component that uses no cluster service, as JMX shows it. Safe for use by several threads. */
-@ManagedResource(description = "Redlock component with nodes of its own")
+/** The MBean of a component that has its own engine. Thread-safe. */
+@ManagedResource(description = "Redlock component with its own engine")
 public final class ManagedRedlockComponent {
 
-    private final OwnEngine own;
+    private final Supplier<ComponentReport> report;
 
-    ManagedRedlockComponent(OwnEngine own) {
-        this.own = own;
+    ManagedRedlockComponent(Supplier<ComponentReport> report) {
+        this.report = report;
     }
 
-    /** The id of this member, as others see it. */
-    @ManagedAttribute(description = "The id of this member, as others see it")
+    @ManagedAttribute(description = "The id of this member")
     public String getMemberId() {
-        return own.report().member();
+        return report.get().member();
     }
 
-    /** Whether enough nodes vote now. */
     @ManagedAttribute(description = "Whether enough nodes vote now")
     public boolean isQuorum() {
-        return own.report().quorum();
+        return report.get().quorum();
     }
 
-    /** What is known of each node: ok, or why it does not vote. */
-    @ManagedAttribute(description = "What is known of each node: ok, or why it does not vote")
+    @ManagedAttribute(description = "The state of each node: ok, or the reason why it does not vote")
     public Map<String, String> getNodes() {
-        return own.report().nodes();
+        return report.get().nodes();
     }
 
-    /** How many locks are held now. */
-    @ManagedAttribute(description = "How many locks are held now")
+    @ManagedAttribute(description = "The number of held locks")
     public int getHeld() {
-        return own.report().held();
+        return report.get().held();
     }
 }

@@ -1,86 +1,76 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.cluster.NamespaceElection;
 import java.time.Duration;
 import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedOperation;
 import org.apache.camel.api.management.ManagedResource;
 
-/** A namespace of a cluster service as JMX shows it. Safe for use by several threads. */
+/** The MBean of one namespace. Thread-safe. */
 @ManagedResource(description = "Redlock cluster view")
 public final class ManagedRedlockView {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final RedlockClusterView view;
+    private final NamespaceElection election;
 
-    ManagedRedlockView(RedlockClusterView view) {
-        this.view = view;
+    ManagedRedlockView(NamespaceElection election) {
+        this.election = election;
     }
 
-    /** What is led. */
-    @ManagedAttribute(description = "What is led")
+    @ManagedAttribute(description = "The namespace")
     public String getNamespace() {
-        return view.getNamespace();
+        return election.namespace();
     }
 
-    /** The id of this member, as others see it. */
-    @ManagedAttribute(description = "The id of this member, as others see it")
+    @ManagedAttribute(description = "The id of this member")
     public String getMemberId() {
-        return view.getLocalMember().getId();
+        return election.view().getLocalMember().getId();
     }
 
-    /** The id of the leader as far as is known; empty if nobody is known to lead. */
-    @ManagedAttribute(description = "The id of the leader as far as is known")
+    @ManagedAttribute(description = "The id of the leader; empty if unknown")
     public String getLeaderId() {
-        return view.report().leader();
+        return election.report().leader();
     }
 
-    /** leader, follower, leaving, disabled or idle. */
     @ManagedAttribute(description = "leader, follower, leaving, disabled or idle")
     public String getRole() {
-        return view.report().role().word();
+        return election.report().role().word();
     }
 
-    /** The fencing token of this member's leadership; 0 if it has none. */
     @ManagedAttribute(description = "The fencing token of this member's leadership; 0 if it has none")
     public long getFencingToken() {
-        return view.report().fencingToken();
+        return election.report().fencingToken();
     }
 
-    /** How long this member may lead if no extension succeeds any more, in milliseconds. */
-    @ManagedAttribute(description = "How long this member may lead if no extension succeeds any more, in ms")
+    @ManagedAttribute(description = "How long this member may lead without another extension, in ms")
     public long getValidityMillis() {
-        return view.report().validityMillis();
+        return election.report().validityMillis();
     }
 
-    /** How often this member gained or lost. */
-    @ManagedAttribute(description = "How often this member gained or lost")
+    @ManagedAttribute(description = "The number of gains and losses of this member")
     public int getTransitions() {
-        return view.report().transitions();
+        return election.report().transitions();
     }
 
-    /** Why this member lost last; empty if it never did. */
-    @ManagedAttribute(description = "Why this member lost last")
+    @ManagedAttribute(description = "The reason for the last loss; empty if there was none")
     public String getLastLoss() {
-        return view.report().lastLoss();
+        return election.report().lastLoss();
     }
 
-    /** Gives the leadership to another member, when the work has drained, and then competes again. */
-    @ManagedOperation(description = "Gives the leadership away in order and then competes again")
+    @ManagedOperation(description = "Releases the leadership once the work has drained, then competes again")
     public void resign() {
-        view.resign(PAUSE);
+        election.resign(PAUSE);
     }
 
-    /** Gives the leadership up in order and competes no more. */
-    @ManagedOperation(description = "Gives the leadership up in order and competes no more")
+    @ManagedOperation(description = "Releases the leadership once the work has drained and stops competing")
     public void disable() {
-        view.setDisabled(true);
+        election.setDisabled(true);
     }
 
-    /** Competes again. */
     @ManagedOperation(description = "Competes again")
     public void enable() {
-        view.setDisabled(false);
+        election.setDisabled(false);
     }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-/** What becomes of an exchange whose lock was lost. Named as it is written in an endpoint. */
+/** How an exchange handles a lost lock. The constants are spelled as in a URI. */
 public enum OnLost {
-    /** Its next step fails with a LeaseLostException. */
+    /** The next step fails with a LeaseLostException. */
     fail,
-    /** It goes on; who wants to know asks the lease. */
+    /** The exchange continues. The route can check the lease itself. */
     ignore
 }

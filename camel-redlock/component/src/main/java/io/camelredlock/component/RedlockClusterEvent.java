@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.monitor.NamespaceReport;
 import java.util.EventObject;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.camel.CamelContext;
+import org.apache.camel.cluster.CamelClusterService;
 import org.apache.camel.spi.CamelEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to the leaderships of a cluster service, told to Camel's event notifiers as an event of type {@code Custom}.
+ * An event of a cluster service, which Camel's event notifiers receive with the type {@code Custom}.
  *
- * <p>Events of a service come one after the other, in order, on a thread that is used for nothing else; they tell what was, which
- * may have changed since. Immutable but for the timestamp, which Camel sets.
+ * <p>A service delivers its events in order, on a dedicated thread. The state may have changed by the time an event
+ * arrives. Immutable except for the timestamp, which Camel sets.
  */
 public final class RedlockClusterEvent extends EventObject implements CamelEvent.CamelContextEvent {
 
@@ -19,15 +22,15 @@ public final class RedlockClusterEvent extends EventObject implements CamelEvent
     public enum Kind {
         /** This member leads. */
         GAINED,
-        /** This member does not lead any more. */
+        /** This member no longer leads. */
         LOST,
-        /** Another member leads, as far as is known, or nobody. */
+        /** The leader has changed, or there is none. */
         LEADER_CHANGED,
-        /** So few nodes vote that nobody can gain or keep a leadership. */
+        /** Too few nodes vote for this member to gain or keep a leadership. */
         QUORUM_LOST,
         /** Enough nodes vote again. */
         QUORUM_REGAINED,
-        /** A member takes part in the cluster; the detail is its id. */
+        /** A member has joined the cluster; the detail is its id. */
         MEMBER_JOINED,
         /** A member left, or has not been seen for three times its ttl; the detail is its id. */
         MEMBER_LEFT
@@ -41,25 +44,13 @@ public final class RedlockClusterEvent extends EventObject implements CamelEvent
     private final String detail;
     private long timestamp;
 
-    /** Of a namespace. */
-    RedlockClusterEvent(RedlockClusterService source, Kind kind, NamespaceReport about, String detail) {
+    RedlockClusterEvent(CamelClusterService source, Kind kind, @Nullable NamespaceReport about, String detail) {
         super(source);
         this.context = source.getCamelContext();
         this.kind = kind;
-        this.namespace = about.namespace();
-        this.leader = about.leader();
-        this.fencingToken = about.fencingToken();
-        this.detail = detail;
-    }
-
-    /** Of all namespaces. */
-    RedlockClusterEvent(RedlockClusterService source, Kind kind, String detail) {
-        super(source);
-        this.context = source.getCamelContext();
-        this.kind = kind;
-        this.namespace = "";
-        this.leader = "";
-        this.fencingToken = 0;
+        this.namespace = about == null ? "" : about.namespace();
+        this.leader = about == null ? "" : about.leader();
+        this.fencingToken = about == null ? 0 : about.fencingToken();
         this.detail = detail;
     }
 
@@ -73,17 +64,17 @@ public final class RedlockClusterEvent extends EventObject implements CamelEvent
         return context;
     }
 
-    /** What happened. */
+    /** Returns the kind of event. */
     public Kind getKind() {
         return kind;
     }
 
-    /** Where it happened; empty if it concerns all namespaces of the service. */
+    /** Returns the namespace; empty if the event concerns the whole service. */
     public String getNamespace() {
         return namespace;
     }
 
-    /** The id of the leader as far as is known. */
+    /** Returns the id of the leader, if known. */
     public Optional<String> getLeader() {
         return leader.isEmpty() ? Optional.empty() : Optional.of(leader);
     }
@@ -93,7 +84,7 @@ public final class RedlockClusterEvent extends EventObject implements CamelEvent
         return fencingToken == 0 ? OptionalLong.empty() : OptionalLong.of(fencingToken);
     }
 
-    /** Why, in words; may be empty. */
+    /** Returns an explanation, which may be empty. */
     public String getDetail() {
         return detail;
     }

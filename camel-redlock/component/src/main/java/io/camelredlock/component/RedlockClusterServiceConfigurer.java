@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.engine.BeanOptions;
+import io.camelredlock.component.internal.engine.OptionConfigurer;
+
 /** Sets the options of a {@link RedlockClusterService} for Camel. */
 public class RedlockClusterServiceConfigurer extends OptionConfigurer {
 
-    /** Made by Camel. */
+    /** Called by Camel. */
     public RedlockClusterServiceConfigurer() {
         super(new BeanOptions(RedlockClusterService.class));
     }

@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.engine.ComponentOptions;
+import io.camelredlock.component.internal.engine.OptionConfigurer;
+import io.camelredlock.component.internal.lock.AsyncStep;
+import io.camelredlock.component.internal.lock.ComponentEngine;
+import io.camelredlock.component.internal.lock.ComponentLocks;
+import io.camelredlock.component.internal.lock.LockFailures;
+import io.camelredlock.component.internal.lock.LossGuard;
+import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.lock.RouteThreads;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Endpoint;
 import org.apache.camel.SSLContextParametersAware;
@@ -10,13 +18,12 @@ import org.apache.camel.spi.Metadata;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spi.annotations.Component;
 import org.apache.camel.support.DefaultComponent;
-import org.apache.camel.support.jsse.SSLContextParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks in routes. Works with the engine of a cluster service: the one it is given, else the only RedlockClusterService of
- * the context; and if there is none with an engine of its own, opened when the first endpoint is used and closed with the
- * component. Safe for use by several threads once it is configured.
+ * Provides locks in routes. Uses the engine of the configured cluster service, or of the only RedlockClusterService in
+ * the context. Without a service, the component opens its own engine on first use and closes it when it stops.
+ * Thread-safe once configured.
  */
 @Component("redlock")
 public class RedlockComponent extends DefaultComponent implements SSLContextParametersAware {
@@ -24,22 +31,23 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     private static final PropertyConfigurer ENDPOINT_OPTIONS = new OptionConfigurer(new RedlockEndpointConfigurer());
 
     private final PropertyConfigurer options = new ComponentOptions();
-    private final EngineChoice engine = new EngineChoice(this);
-    private final Locks locks = new Locks(engine::get);
+    private final ComponentEngine engine = new ComponentEngine(
+            this,
+            RedlockClusterService::views,
+            ManagedRedlockComponent::new,
+            new LockFailures(LockNotAcquiredException::new, LockNotHeldException::new, HandoverRefusedException::new));
 
     @Metadata(
             description =
-                    "The cluster service whose nodes, options and connections are used; by default the only RedlockClusterService of the context or registry.",
+                    "The cluster service whose engine the component uses. Defaults to the only RedlockClusterService in the context or registry.",
             label = "advanced")
     private @Nullable RedlockClusterService clusterService;
 
-    @Metadata(
-            description = "The nodes and options of an engine of the component's own, if there is no cluster service.")
+    @Metadata(description = "The engine options as one object, for a component without a cluster service.")
     private RedlockConfiguration configuration = new RedlockConfiguration();
 
     @Metadata(
-            description =
-                    "Whether the TLS settings of the Camel context are used for rediss nodes of the component's own, if it has no sslContextParameters.",
+            description = "Whether to use the global TLS settings of Camel if sslContextParameters is not set.",
             label = "security",
             defaultValue = "false")
     private boolean useGlobalSslContextParameters;
@@ -77,7 +85,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     @Override
     protected void doStop() throws Exception {
-        locks.stop();
+
         engine.close();
         RouteThreads open = threads;
         threads = null;
@@ -87,38 +95,21 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
         super.doStop();
     }
 
-    Locks locks() {
-        return locks;
+    ComponentLocks locks() {
+        return engine.locks();
     }
 
-    ClusterEngine engine() {
-        return engine.get();
+    ComponentEngine engine() {
+        return engine;
     }
 
-    /** The TLS settings of an engine of its own. */
-    @Nullable
-    SSLContextParameters tls() {
-        SSLContextParameters own = configuration.getSslContextParameters();
-        return own != null ? own : retrieveGlobalSslContextParameters();
+    AsyncStep asyncStep() {
+        return threads().asyncStep();
     }
 
-    /** What is known of an engine of its own, for people; empty if it has none. */
-    Optional<ComponentReport> report() {
-        return engine.reportOfOwn();
-    }
-
-    NamespaceWatch watch(String namespace, Runnable changed) {
-        ClusterEngine current = engine.get();
-        return new NamespaceWatch(current, engine.service(), namespace, changed);
-    }
-
-    Continuation continuation() {
-        return threads().continuation();
-    }
-
-    /** Runs what routes do, on threads made for that. */
+    /** Runs route steps on the component's threads. */
     void onRoute(Runnable steps) {
-        threads().turns().execute(steps);
+        threads().executor().execute(steps);
     }
 
     private RouteThreads threads() {
@@ -133,7 +124,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
         return clusterService;
     }
 
-    /** The cluster service whose engine is used; null for the only one there is, if any. */
+    /** Sets the cluster service whose engine the component uses; null for the only one in the context. */
     public void setClusterService(@Nullable RedlockClusterService clusterService) {
         this.clusterService = clusterService;
     }
@@ -142,7 +133,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
         return configuration;
     }
 
-    /** The nodes and options of an engine of the component's own. */
+    /** Sets the options of the component's own engine. */
     public void setConfiguration(RedlockConfiguration configuration) {
         this.configuration = configuration;
     }
@@ -152,7 +143,6 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
         return useGlobalSslContextParameters;
     }
 
-    /** Whether the TLS settings of the Camel context are used where the component has none. */
     @Override
     public void setUseGlobalSslContextParameters(boolean useGlobalSslContextParameters) {
         this.useGlobalSslContextParameters = useGlobalSslContextParameters;

@@ -4,117 +4,91 @@ package io.camelredlock.component;
 import org.apache.camel.spi.Metadata;
 
 /**
- * The names of headers and exchange properties. A step reads only those that begin with {@code CamelRedlockOverride}, which
- * it removes; what it says in the others steers no later step.
+ * The names of headers and exchange properties. A step reads and removes the headers that begin with
+ * {@code CamelRedlockOverride}. The other headers are results and do not affect later steps.
  */
 public final class RedlockConstants {
 
     @Metadata(
             label = "producer",
-            description = "What to do instead of the endpoint's operation. Removed once read.",
+            description = "Overrides operation for one step.",
             javaType = "io.camelredlock.component.RedlockOperation")
     public static final String OVERRIDE_OPERATION = "CamelRedlockOverrideOperation";
 
     @Metadata(
             label = "producer",
-            description =
-                    "What to lock instead of the endpoint's resource: a name, or a collection or array of names, taken"
-                            + " literally; a single name is split by the endpoint's separator. Removed once read.",
+            description = "Overrides resource for one step: a name, or a collection or array of names.",
             javaType = "Object")
     public static final String OVERRIDE_RESOURCE = "CamelRedlockOverrideResource";
 
     @Metadata(
             label = "producer",
-            description =
-                    "The ttl instead of the endpoint's: milliseconds, text such as 5s, or a java.time.Duration. Removed"
-                            + " once read.",
+            description = "Overrides ttl for one step: milliseconds, text such as 5s, or a Duration.",
             javaType = "java.time.Duration")
     public static final String OVERRIDE_TTL = "CamelRedlockOverrideTtl";
 
-    @Metadata(
-            label = "producer",
-            description = "The timeout instead of the endpoint's, in the same forms. Removed once read.",
-            javaType = "java.time.Duration")
+    @Metadata(label = "producer", description = "Overrides timeout for one step.", javaType = "java.time.Duration")
     public static final String OVERRIDE_TIMEOUT = "CamelRedlockOverrideTimeout";
 
-    @Metadata(
-            label = "producer",
-            description = "What to extend by instead of the endpoint's extendBy, in the same forms. Removed once read.",
-            javaType = "java.time.Duration")
+    @Metadata(label = "producer", description = "Overrides extendBy for one step.", javaType = "java.time.Duration")
     public static final String OVERRIDE_EXTEND_BY = "CamelRedlockOverrideExtendBy";
 
-    @Metadata(
-            label = "producer",
-            description =
-                    "The time to hand over for instead of the endpoint's handoverTtl, in the same forms. Removed once read.",
-            javaType = "java.time.Duration")
+    @Metadata(label = "producer", description = "Overrides handoverTtl for one step.", javaType = "java.time.Duration")
     public static final String OVERRIDE_HANDOVER_TTL = "CamelRedlockOverrideHandoverTtl";
 
-    @Metadata(label = "producer", description = "Whether the exchange holds the lock now.", javaType = "boolean")
+    @Metadata(label = "producer", description = "Whether the exchange holds the lock.", javaType = "boolean")
     public static final String ACQUIRED = "CamelRedlockAcquired";
 
     @Metadata(
             label = "producer",
-            description =
-                    "What the step was about: a name, or a list of names if there are several; for a consumer, the"
-                            + " namespace.",
+            description = "The name of the lock, a list of several names, or the namespace of a consumer.",
             javaType = "Object")
     public static final String RESOURCE = "CamelRedlockResource";
 
     @Metadata(
             label = "producer",
-            description =
-                    "How long the lock could be trusted when the step ended, in milliseconds, if it is not extended.",
+            description = "The milliseconds left on the lease when the step ended.",
             javaType = "long")
     public static final String REMAINING = "CamelRedlockRemaining";
 
     @Metadata(
             label = "producer",
             description =
-                    "What a release found: RELEASED, ALREADY_RELEASED, EXPIRED, TAKEN_OVER or HANDED_OVER; STILL_HELD if the exchange"
-                            + " had acquired it more than once; PUT_OFF until the shortest hold or the transaction is over; NOT_HELD.",
+                    "The result of a release: RELEASED, ALREADY_RELEASED, EXPIRED, TAKEN_OVER, HANDED_OVER, NOT_HELD, STILL_HELD (re-entered) or PUT_OFF (minHold or transaction).",
             javaType = "String")
     public static final String RELEASE = "CamelRedlockRelease";
 
     @Metadata(
             label = "producer",
-            description = "The id of the member that holds the lock, whichever exchange of it; absent if nobody does.",
+            description = "The id of the member that holds the lock, if any.",
             javaType = "String")
     public static final String HOLDER = "CamelRedlockHolder";
 
     @Metadata(
             description =
-                    "The fencing token of the lock, greater than that of every earlier holder; absent if several resources"
-                            + " are locked at once, whose tokens the lease tells, and without fencing. As an exchange property: that of the leadership"
-                            + " under which an exchange of a route with a RedlockLeadershipPolicy began, and a header if the policy"
-                            + " was told so.",
+                    "A number greater than that of every earlier holder; absent for several resources. RedlockLeadershipPolicy sets it as an exchange property.",
             javaType = "long")
     public static final String FENCING_TOKEN = "CamelRedlockFencingToken";
 
     @Metadata(
             label = "producer",
             description =
-                    "The lease itself, an exchange property: of the lock acquired last. It answers by the clock, and may"
-                            + " be passed to other exchanges, threads and contexts of this process.",
+                    "An exchange property with the latest lease. You can pass it to other exchanges in this process.",
             javaType = "io.camelredlock.core.Lease")
     public static final String LEASE = "CamelRedlockLease";
 
     @Metadata(
             label = "consumer",
-            description =
-                    "What happened: gained, lost, leaderChanged, memberJoined or memberLeft. The body says the same.",
+            description = "The event, also in the body: gained, lost, leaderChanged, memberJoined or memberLeft.",
             javaType = "String")
     public static final String EVENT = "CamelRedlockEvent";
 
-    @Metadata(
-            label = "consumer",
-            description = "The id of the member that leads when the event is told; absent if none is known to.",
-            javaType = "String")
+    @Metadata(label = "consumer", description = "The id of the current leader, if known.", javaType = "String")
     public static final String LEADER = "CamelRedlockLeader";
 
     @Metadata(
             label = "consumer",
-            description = "The id of the member the event is about; absent if the leader is gone.",
+            description = "The id of the member that the event concerns, if any.",
             javaType = "String")
     public static final String MEMBER = "CamelRedlockMember";
 

@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.routes.ClusterServiceDiscovery;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ContextServicePlugin;
 
 /**
- * Gives a context the cluster service its user described: beans of the registry, or else the properties
- * {@code camel.cluster.redlock.*}. Found by Camel 4.18 and later on the class path; does nothing if nothing is described, or if
- * the context has the service already. Stateless.
+ * Adds the cluster services from the registry to a context, or else creates one from the properties
+ * {@code camel.cluster.redlock.*}. Camel 4.18 and later load this plugin.
  */
 public final class RedlockContextPlugin implements ContextServicePlugin {
 
-    /** Made by Camel. */
+    /** Called by Camel. */
     public RedlockContextPlugin() {}
 
-    /** Only asks to be called again: now neither beans nor properties are there. */
+    /** Defers the work, because beans and properties are not available yet. */
     @Override
     public void load(CamelContext context) {
-        context.addLifecycleStrategy(new DescribedServices());
+        context.addLifecycleStrategy(new ClusterServiceDiscovery());
     }
 }

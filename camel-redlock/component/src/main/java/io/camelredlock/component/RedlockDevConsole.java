@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.monitor.ComponentReport;
+import io.camelredlock.component.internal.monitor.ServiceReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,14 +12,11 @@ import org.apache.camel.spi.annotations.DevConsole;
 import org.apache.camel.support.console.AbstractDevConsole;
 import org.apache.camel.util.json.JsonObject;
 
-/**
- * Shows the cluster services of a context and its components with nodes of their own: who leads what, how many locks are held, and what
- * is known of the nodes. Looks only; takes part in no election. Safe for use by several threads.
- */
+/** Shows leaders, locks and nodes of all engines in a context. Reads local state only. Thread-safe. */
 @DevConsole(name = "redlock", displayName = "Redlock", description = "Leaderships, locks and nodes of Redlock")
 public final class RedlockDevConsole extends AbstractDevConsole {
 
-    /** Made by Camel. */
+    /** Called by Camel. */
     public RedlockDevConsole() {
         super("camel", "redlock", "Redlock", "Leaderships, locks and nodes of Redlock");
     }
@@ -29,7 +28,7 @@ public final class RedlockDevConsole extends AbstractDevConsole {
         components()
                 .forEach((name, report) ->
                         text.append("Component ").append(name).append(", ").append(report));
-        return text.isEmpty() ? "No Redlock cluster service, nor component with nodes of its own\n" : text.toString();
+        return text.isEmpty() ? "No Redlock cluster service and no component with its own engine\n" : text.toString();
     }
 
     @Override
@@ -44,17 +43,16 @@ public final class RedlockDevConsole extends AbstractDevConsole {
 
     private List<ServiceReport> services() {
         return getCamelContext().hasServices(RedlockClusterService.class).stream()
-                .map(RedlockClusterService::report)
+                .map(service -> service.views().report())
                 .toList();
     }
 
-    /** By their names in the context. */
     private Map<String, ComponentReport> components() {
         CamelContext context = getCamelContext();
         Map<String, ComponentReport> reports = new TreeMap<>();
         for (String name : context.getComponentNames()) {
             if (context.hasComponent(name) instanceof RedlockComponent component) {
-                component.report().ifPresent(report -> reports.put(name, report));
+                component.engine().report().ifPresent(report -> reports.put(name, report));
             }
         }
         return reports;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.cluster.RedlockConsumer;
+import io.camelredlock.component.internal.lock.LockSettings;
+import io.camelredlock.component.internal.lock.RedlockProducer;
 import org.apache.camel.AsyncEndpoint;
 import org.apache.camel.Category;
 import org.apache.camel.Consumer;
@@ -14,10 +17,9 @@ import org.apache.camel.support.DefaultEndpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquire, extend, release and query locks on independent Redis nodes (Redlock), and be told who leads a namespace.
+ * Acquire, extend and release locks on Redis (Redlock), and receive leadership events.
  *
- * <p>Durations are milliseconds. The connection is the component's or its cluster service's. Safe for use by several threads
- * once it is configured.
+ * <p>Durations are in milliseconds. Thread-safe once configured.
  */
 @UriEndpoint(
         firstVersion = "0.1.0",
@@ -30,99 +32,89 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @UriPath(
             description =
-                    "What is locked: any name that is not blank and takes at most 1024 bytes of UTF-8, with %xx for what a URI cannot hold. Of a consumer: the namespace whose leadership it tells of.")
+                    "The name of the lock (up to 1024 bytes of UTF-8, percent-encoded), or the namespace that a consumer observes.")
     @Metadata(required = true)
     private String resource;
 
-    @UriParam(label = "producer", description = "What a step does.", defaultValue = "acquire")
+    @UriParam(label = "producer", description = "The operation to perform.", defaultValue = "acquire")
     private RedlockOperation operation = RedlockOperation.acquire;
 
-    @UriParam(
-            label = "producer",
-            description =
-                    "Parts the names of several resources, which are locked all or none. Without it the name is one, whatever is in it.")
+    @UriParam(label = "producer", description = "Splits the resource into several names, which are locked all or none.")
     private @Nullable String separator;
 
     @UriParam(
             label = "producer",
-            description =
-                    "How long the nodes keep a grant, and so the longest time the lock stays held after this process died; by default the ttl of the component or cluster service.",
+            description = "How long the lock outlives a crashed holder. Defaults to the ttl of the engine.",
             javaType = "java.time.Duration")
     private @Nullable Long ttl;
 
     @UriParam(
             label = "producer",
             description =
-                    "How long to wait for the lock; by default the timeout of the component or cluster service, and for tryAcquire 0, which is one attempt.",
+                    "How long to wait for the lock. Defaults to the timeout of the engine; tryAcquire makes one attempt.",
             javaType = "java.time.Duration")
     private @Nullable Long timeout;
 
     @UriParam(
             label = "producer",
-            description = "What extend adds to what is left. Without it extend sets the time to live to the ttl.",
+            description = "The time that extend adds. If unset, extend resets the lease to the ttl.",
             javaType = "java.time.Duration")
     private @Nullable Long extendBy;
 
     @UriParam(
             label = "producer",
-            description =
-                    "How long a lease that is handed over waits to be adopted, at most the maxTtl; by default the ttl. Until then nobody else can have it.",
+            description = "How long a handed-over lease waits for adoption, at most maxTtl. Defaults to the ttl.",
             javaType = "java.time.Duration")
     private @Nullable Long handoverTtl;
 
     @UriParam(
             label = "producer",
-            description =
-                    "The header that carries the string of a lease that is handed over, through JMS, Kafka and HTTP as well; empty for the body.",
+            description = "The header that carries the hand-over string, or empty for the body.",
             defaultValue = "redlock-handover")
     private String handoverHeader = "redlock-handover";
 
     @UriParam(
             label = "producer",
-            description =
-                    "How long the lock is held: until it is released or the exchange is over, or only until it is released (manual).",
+            description = "Whether the lock ends with the exchange, or only with a release step (manual).",
             defaultValue = "exchange")
     private RedlockScope scope = RedlockScope.exchange;
 
     @UriParam(
             label = "producer",
-            description =
-                    "After how long the lock is not extended any more, so that an exchange that never ends does not lock out everybody.",
+            description = "The time after which the engine stops extending the lock.",
             javaType = "java.time.Duration",
             defaultValue = "300000")
     private long maxHold = 300_000;
 
     @UriParam(
             label = "producer",
-            description =
-                    "How long the lock is held at least: a release is put off until then. With a schedule and tryAcquire, once per cluster and tick.",
+            description = "The minimum time to hold the lock. An earlier release is deferred.",
             javaType = "java.time.Duration",
             defaultValue = "0")
     private long minHold;
 
     @UriParam(
             label = "producer",
-            description = "What becomes of an exchange whose lock was lost: its next step fails, or it goes on.",
+            description = "How to handle a lost lock: fail the exchange at its next step, or ignore the loss.",
             defaultValue = "fail")
     private OnLost onLost = OnLost.fail;
 
     @UriParam(
             label = "producer",
             description =
-                    "Whether an exchange fails that did not get the lock, or was to release one it does not hold. If not, the headers say so, and the route must ask them.",
+                    "Whether to fail if the lock is taken, or not held at release. If false, check the result headers.",
             defaultValue = "true")
     private boolean failIfNotAcquired = true;
 
     @UriParam(
             label = "producer,advanced",
-            description =
-                    "Whether the thread of the route waits. An exchange in a transaction always stays on its thread.",
+            description = "Whether to block the calling thread. Transacted exchanges always block it.",
             defaultValue = "false")
     private boolean synchronous;
 
     @UriParam(
             label = "consumer",
-            description = "Whether what is known when the consumer starts is told as if it had just happened.",
+            description = "Whether the consumer reports the current state when it starts.",
             defaultValue = "true")
     private boolean initialEvent = true;
 
@@ -136,12 +128,13 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @Override
     public Producer createProducer() {
-        return new RedlockProducer(this, component);
+        return new RedlockProducer(this, component.locks(), component::asyncStep);
     }
 
     @Override
     public Consumer createConsumer(Processor processor) throws Exception {
-        RedlockConsumer consumer = new RedlockConsumer(this, component, processor);
+        RedlockConsumer consumer = new RedlockConsumer(
+                this, processor, changed -> component.engine().watch(resource, changed), component::onRoute);
         configureConsumer(consumer);
         return consumer;
     }
@@ -150,7 +143,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return resource;
     }
 
-    /** What is locked. */
+    /** Sets the name of the lock, or the namespace of a consumer. */
     public void setResource(String resource) {
         this.resource = resource;
     }
@@ -159,7 +152,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return operation;
     }
 
-    /** What a step does. */
+    /** Sets the operation of the producer. */
     public void setOperation(RedlockOperation operation) {
         this.operation = operation;
     }
@@ -169,7 +162,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return separator;
     }
 
-    /** Parts the names of several resources; null for one name. */
+    /** Sets the separator between several resources; null for a single name. */
     public void setSeparator(@Nullable String separator) {
         this.separator = separator;
     }
@@ -179,7 +172,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return ttl;
     }
 
-    /** How long the nodes keep a grant, in milliseconds; null for that of the engine. */
+    /** Sets the ttl of the lock in milliseconds; null for that of the engine. */
     public void setTtl(@Nullable Long ttl) {
         this.ttl = ttl;
     }
@@ -189,7 +182,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return timeout;
     }
 
-    /** How long to wait for the lock, in milliseconds; null for the default of the operation. */
+    /** Sets how long to wait for the lock, in milliseconds; null for the default of the operation. */
     public void setTimeout(@Nullable Long timeout) {
         this.timeout = timeout;
     }
@@ -198,7 +191,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return extendBy;
     }
 
-    /** What extend adds, in milliseconds; null to set the ttl. */
+    /** Sets the milliseconds that extend adds; null to reset the lease to the ttl. */
     public void setExtendBy(@Nullable Long extendBy) {
         this.extendBy = extendBy;
     }
@@ -207,7 +200,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return handoverTtl;
     }
 
-    /** How long a lease that is handed over waits to be adopted, in milliseconds; null for the ttl. */
+    /** Sets how long a handed-over lease waits for adoption, in milliseconds; null for the ttl. */
     public void setHandoverTtl(@Nullable Long handoverTtl) {
         this.handoverTtl = handoverTtl;
     }
@@ -216,7 +209,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return handoverHeader;
     }
 
-    /** The header that carries the string of a lease that is handed over; empty for the body. */
+    /** Sets the header that carries the hand-over string; empty for the body. */
     public void setHandoverHeader(String handoverHeader) {
         this.handoverHeader = handoverHeader;
     }
@@ -226,7 +219,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return scope;
     }
 
-    /** How long the lock is held. */
+    /** Sets whether the lock ends with the exchange. */
     public void setScope(RedlockScope scope) {
         this.scope = scope;
     }
@@ -236,7 +229,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return maxHold;
     }
 
-    /** After how long the lock is not extended any more, in milliseconds. */
+    /** Sets the milliseconds after which the engine stops extending the lock. */
     public void setMaxHold(long maxHold) {
         this.maxHold = maxHold;
     }
@@ -246,7 +239,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return minHold;
     }
 
-    /** How long the lock is held at least, in milliseconds. */
+    /** Sets the minimum time to hold the lock, in milliseconds. */
     public void setMinHold(long minHold) {
         this.minHold = minHold;
     }
@@ -256,7 +249,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return onLost;
     }
 
-    /** What becomes of an exchange whose lock was lost. */
+    /** Sets how to handle a lost lock. */
     public void setOnLost(OnLost onLost) {
         this.onLost = onLost;
     }
@@ -266,7 +259,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return failIfNotAcquired;
     }
 
-    /** Whether an exchange fails that did not get the lock. */
+    /** Sets whether an exchange fails if it does not get the lock. */
     public void setFailIfNotAcquired(boolean failIfNotAcquired) {
         this.failIfNotAcquired = failIfNotAcquired;
     }
@@ -275,7 +268,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return synchronous;
     }
 
-    /** Whether the thread of the route waits. */
+    /** Sets whether the route's thread blocks while it waits. */
     public void setSynchronous(boolean synchronous) {
         this.synchronous = synchronous;
     }
@@ -284,7 +277,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return initialEvent;
     }
 
-    /** Whether what is known when a consumer starts is told. */
+    /** Sets whether a consumer reports the current state when it starts. */
     public void setInitialEvent(boolean initialEvent) {
         this.initialEvent = initialEvent;
     }

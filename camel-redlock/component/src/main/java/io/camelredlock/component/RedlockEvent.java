@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-/** What a redlock consumer tells of a namespace. Named as it stands in the header. */
+/** The events of a redlock consumer. The constants are spelled as in the header. */
 public enum RedlockEvent {
-    /** This member does not lead any more. */
+    /** This member no longer leads. */
     lost,
-    /** Another member leads, or nobody is known to. */
+    /** The leader has changed, or there is none. */
     leaderChanged,
     /** This member leads. */
     gained,
-    /** A member is not seen any more. */
+    /** A member has left the cluster. */
     memberLeft,
-    /** A member is seen. */
+    /** A member has joined the cluster. */
     memberJoined
 }

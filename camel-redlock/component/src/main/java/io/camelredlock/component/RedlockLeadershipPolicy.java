@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.cluster.ClusterViews;
+import io.camelredlock.component.internal.cluster.NamespaceElection;
+import io.camelredlock.component.internal.routes.NamespacePolicy;
+import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -15,32 +19,33 @@ import org.apache.camel.support.RoutePolicySupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards a route that works under a namespace: each exchange gets the fencing token of the leadership it began under, in the
- * exchange property {@link RedlockConstants#FENCING_TOKEN}; one that begins when this member does not lead is refused, by an
- * exception that lets the consumer roll back, and goes no step. While a leadership drains in order, the work it began goes on.
+ * Stores the fencing token of the current leadership in the exchange property {@link RedlockConstants#FENCING_TOKEN}.
+ * If this member does not lead, the exchange fails before its first step, so that the consumer can roll back. Work that
+ * started earlier continues while a leadership drains.
  *
- * <p>For {@code master:} routes and routes with a ClusteredRoutePolicy, whose namespace it finds out, and for any other route
- * when told a namespace. It only looks: it never takes part in an election. One policy may guard several routes.
+ * <p>The policy finds the namespace of {@code master:} routes and of routes with a ClusteredRoutePolicy; other routes
+ * need {@code namespace}. It never joins an election. One policy may guard several routes.
  */
 @Metadata(
         label = "bean",
-        description =
-                "Stamps exchanges with the fencing token of the leadership they began under, refuses those without one",
+        description = "Adds the fencing token of the leadership to each exchange, and rejects exchanges on a follower",
         annotations = {"interfaceName=org.apache.camel.spi.RoutePolicy"})
-public class RedlockLeadershipPolicy extends RoutePolicySupport implements CamelContextAware {
+public class RedlockLeadershipPolicy extends RoutePolicySupport implements CamelContextAware, NamespacePolicy {
 
     private final Map<String, Guard> guards = new ConcurrentHashMap<>();
 
-    @Metadata(description = "The namespace; by default that of the route's master endpoint or ClusteredRoutePolicy.")
+    @Metadata(
+            description =
+                    "The namespace. Defaults to that of the master endpoint or ClusteredRoutePolicy of the route.")
     private @Nullable String namespace;
 
     @Metadata(
-            description = "The cluster service; by default the only RedlockClusterService of the context.",
+            description = "The cluster service. Defaults to the only RedlockClusterService in the context.",
             label = "advanced")
     private @Nullable RedlockClusterService clusterService;
 
     @Metadata(
-            description = "Whether the fencing token is put into the header CamelRedlockFencingToken as well.",
+            description = "Whether to copy the fencing token to the header CamelRedlockFencingToken.",
             defaultValue = "false")
     private boolean header;
 
@@ -53,7 +58,7 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         RedlockClusterService service = clusterService != null ? clusterService : findService(route.getCamelContext());
         guards.put(
                 route.getRouteId(),
-                new Guard(service, findNamespace(route), NamespaceRoutes.stopsWithLeadership(route)));
+                new Guard(service.views(), findNamespace(route), NamespaceRoutes.stopsWithLeadership(route)));
     }
 
     @Override
@@ -114,11 +119,12 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         this.camelContext = camelContext;
     }
 
+    @Override
     public @Nullable String getNamespace() {
         return namespace;
     }
 
-    /** The namespace; null for that of the route's master endpoint or ClusteredRoutePolicy. */
+    /** Sets the namespace; null for that of the route's master endpoint or ClusteredRoutePolicy. */
     public void setNamespace(@Nullable String namespace) {
         this.namespace = namespace;
     }
@@ -127,7 +133,7 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         return clusterService;
     }
 
-    /** The cluster service; null for the only one of the context. */
+    /** Sets the cluster service; null for the only one in the context. */
     public void setClusterService(@Nullable RedlockClusterService clusterService) {
         this.clusterService = clusterService;
     }
@@ -136,32 +142,34 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         return header;
     }
 
-    /** Whether the fencing token is put into the header {@link RedlockConstants#FENCING_TOKEN} as well. */
+    /** Sets whether to copy the fencing token to the header {@link RedlockConstants#FENCING_TOKEN}. */
     public void setHeader(boolean header) {
         this.header = header;
     }
 
-    /** Under what a route works, and whether its consumer stops when the leadership ends. */
-    private record Guard(RedlockClusterService service, String namespace, boolean stops) {
+    /** The namespace of a route, and whether its consumer stops when the leadership ends. */
+    private record Guard(ClusterViews views, String namespace, boolean stops) {
 
         OptionalLong tokenFor(Exchange exchange) {
-            return service.peek(namespace).map(view -> tokenFor(exchange, view)).orElse(OptionalLong.empty());
+            return views.peek(namespace)
+                    .map(election -> tokenFor(exchange, election))
+                    .orElse(OptionalLong.empty());
         }
 
         /**
-         * A leadership that was given up is still ours while its work drains. That work goes on: what comes from consumers
-         * that are being stopped, and what began under this leadership in another route.
+         * A draining leadership still admits exchanges from consumers that are stopping, and exchanges that started
+         * under it in another route.
          */
-        private OptionalLong tokenFor(Exchange exchange, RedlockClusterView view) {
-            OptionalLong token = view.fencingToken();
-            boolean isOurs = view.isLeading()
+        private OptionalLong tokenFor(Exchange exchange, NamespaceElection election) {
+            OptionalLong token = election.fencingToken();
+            boolean allowed = election.isLeading()
                     || stops
-                    || service.isLeaving()
-                    || began(exchange).equals(token);
-            return isOurs ? token : OptionalLong.empty();
+                    || views.member().isLeaving()
+                    || tokenOf(exchange).equals(token);
+            return allowed ? token : OptionalLong.empty();
         }
 
-        private static OptionalLong began(Exchange exchange) {
+        private static OptionalLong tokenOf(Exchange exchange) {
             Long token = exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class);
             return token == null ? OptionalLong.empty() : OptionalLong.of(token);
         }

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.engine.BeanOptions;
+import io.camelredlock.component.internal.engine.OptionConfigurer;
+
 /** Sets the options of a {@link RedlockLeadershipPolicy} for Camel. */
 public class RedlockLeadershipPolicyConfigurer extends OptionConfigurer {
 
-    /** Made by Camel. */
+    /** Called by Camel. */
     public RedlockLeadershipPolicyConfigurer() {
         super(new BeanOptions(RedlockLeadershipPolicy.class));
     }

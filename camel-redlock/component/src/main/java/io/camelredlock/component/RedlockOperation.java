@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-/** What a redlock step does. Named as it is written in an endpoint. */
+/** The operations of a redlock producer. The constants are spelled as in a URI. */
 public enum RedlockOperation {
-    /** Acquires, waiting up to the timeout. */
+    /** Acquires the lock, waiting up to the timeout. */
     acquire,
-    /** Acquires at once or not at all, unless a timeout says otherwise. */
+    /** Makes one attempt to acquire the lock, unless the step has a timeout. */
     tryAcquire,
-    /** Sets the time to live of what the exchange holds, or adds to it. */
+    /** Resets the lease to the ttl, or adds time to it. */
     extend,
-    /** Gives back what the exchange holds. */
+    /** Releases the lock. */
     release,
-    /** Tells who holds, and what this exchange has left. */
+    /** Reports the holder and the time that this exchange has left. */
     status,
-    /** Ends what the exchange holds here, and makes a string of it by which another process goes on with it. */
+    /** Turns the lease into a string that another process can adopt. */
     handover,
-    /** Goes on with what another process handed over. */
+    /** Continues a lease that another process has handed over. */
     adopt
 }

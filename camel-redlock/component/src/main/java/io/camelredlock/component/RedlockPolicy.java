@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.lock.LockSettings;
+import io.camelredlock.component.internal.lock.LockedBlock;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Expression;
 import org.apache.camel.NamedNode;
@@ -11,74 +13,73 @@ import org.apache.camel.spi.Policy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a block of a route under a lock: {@code .policy(lock)}, {@code <policy ref="lock">}, or {@code policy} in YAML. The lock
- * is acquired before the first step of the block, extended meanwhile, and given back after the last one, whatever becomes of
- * the exchange. If it is lost the exchange fails before its next step, or at the end of the block.
+ * Runs a block of a route under a lock: {@code .policy(lock)}, {@code <policy ref="lock">}, or {@code policy} in YAML.
+ * The policy acquires the lock before the block and releases it afterwards, also on failure. If the lock is lost, the
+ * exchange fails before its next step or at the end of the block.
  *
- * <p>Durations are milliseconds. One policy may serve several blocks; an exchange that enters a second one with the same
- * resource is in it at once. Safe for use by several threads once it is configured.
+ * <p>Durations are in milliseconds. The lock is reentrant, and one policy may serve several blocks. Thread-safe once
+ * configured.
  */
 @Metadata(
         label = "bean",
-        description = "Puts a block of a route under a lock on independent Redis nodes (Redlock)",
+        description = "Runs a block of a route under a lock on Redis (Redlock)",
         annotations = {"interfaceName=org.apache.camel.spi.Policy"})
 public class RedlockPolicy implements Policy, LockSettings {
 
     @Metadata(
             description =
-                    "What is locked: an expression, evaluated for each exchange. A collection or array is several resources, locked all or none.",
+                    "An expression that names the lock. A collection or array names several, which are locked all or none.",
             required = true)
     private @Nullable String resource;
 
-    @Metadata(description = "The language of the resource.", defaultValue = "simple", label = "advanced")
+    @Metadata(description = "The language of the resource expression.", defaultValue = "simple", label = "advanced")
     private String language = "simple";
 
-    @Metadata(description = "The redlock component.", defaultValue = "redlock", label = "advanced")
+    @Metadata(description = "The name of the redlock component.", defaultValue = "redlock", label = "advanced")
     private String component = "redlock";
 
-    @Metadata(description = "Parts the names of several resources in a text. Without it a text is one name.")
+    @Metadata(description = "Splits the resource into several names, which are locked all or none.")
     private @Nullable String separator;
 
     @Metadata(
-            description = "How long the nodes keep a grant; by default the ttl of the component or cluster service.",
+            description = "How long the lock outlives a crashed holder. Defaults to the ttl of the engine.",
             javaType = "java.time.Duration")
     private @Nullable Long ttl;
 
     @Metadata(
-            description =
-                    "How long to wait for the lock, 0 for one attempt; by default the timeout of the component or cluster service.",
+            description = "How long to wait for the lock, or 0 for one attempt. Defaults to the timeout of the engine.",
             javaType = "java.time.Duration")
     private @Nullable Long timeout;
 
     @Metadata(
-            description = "After how long the lock is not extended any more.",
+            description = "The time after which the engine stops extending the lock.",
             javaType = "java.time.Duration",
             defaultValue = "300000")
     private long maxHold = 300_000;
 
     @Metadata(
-            description = "How long the lock is held at least: a release is put off until then.",
+            description = "The minimum time to hold the lock. An earlier release is deferred.",
             javaType = "java.time.Duration",
             defaultValue = "0")
     private long minHold;
 
     @Metadata(
-            description = "What becomes of an exchange whose lock was lost: it fails, or it goes on.",
+            description = "How to handle a lost lock: fail the exchange at its next step, or ignore the loss.",
             defaultValue = "fail")
     private OnLost onLost = OnLost.fail;
 
     @Metadata(
             description =
-                    "Whether an exchange fails that did not get the lock. If not, the block is skipped, and the header CamelRedlockAcquired is false.",
+                    "Whether to fail if the lock is taken. If false, the exchange skips the block and CamelRedlockAcquired is false.",
             defaultValue = "true")
     private boolean failIfNotAcquired = true;
 
-    /** What is set in Java may have placeholders, as all else in a route. */
+    /** Resolves property placeholders in options that were set in Java. */
     @Override
     public void beforeWrap(Route route, NamedNode definition) {
         if (resource == null || resource.isBlank()) {
-            throw new IllegalArgumentException(
-                    "resource is not set on the RedlockPolicy of route '" + route.getRouteId() + "': say what to lock");
+            throw new IllegalArgumentException("resource is not set on the RedlockPolicy of route '"
+                    + route.getRouteId() + "': set it to the name of the lock");
         }
         CamelContext context = route.getCamelContext();
         resource = context.resolvePropertyPlaceholders(resource);
@@ -92,10 +93,11 @@ public class RedlockPolicy implements Policy, LockSettings {
         CamelContext context = route.getCamelContext();
         Expression names = context.resolveLanguage(language).createExpression(resource);
         names.init(context);
-        return new LockedBlock(context.getComponent(component, RedlockComponent.class), this, names, processor);
+        RedlockComponent redlock = context.getComponent(component, RedlockComponent.class);
+        return new LockedBlock(redlock.locks(), redlock::asyncStep, this, names, processor);
     }
 
-    /** Until the end of the block; and of the exchange, if that comes first. */
+    /** The lock ends with the block, and with the exchange at the latest. */
     @Override
     public RedlockScope getScope() {
         return RedlockScope.exchange;
@@ -105,7 +107,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return resource;
     }
 
-    /** What is locked, an expression. */
+    /** Sets the expression that names the lock. */
     public void setResource(@Nullable String resource) {
         this.resource = resource;
     }
@@ -114,7 +116,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return language;
     }
 
-    /** The language of the resource. */
+    /** Sets the language of the resource expression. */
     public void setLanguage(String language) {
         this.language = language;
     }
@@ -123,7 +125,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return component;
     }
 
-    /** The name of the redlock component. */
+    /** Sets the name of the redlock component. */
     public void setComponent(String component) {
         this.component = component;
     }
@@ -133,7 +135,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return separator;
     }
 
-    /** Parts the names of several resources; null for one name. */
+    /** Sets the separator between several resources; null for a single name. */
     public void setSeparator(@Nullable String separator) {
         this.separator = separator;
     }
@@ -143,7 +145,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return ttl;
     }
 
-    /** How long the nodes keep a grant, in milliseconds; null for that of the engine. */
+    /** Sets the ttl of the lock in milliseconds; null for that of the engine. */
     public void setTtl(@Nullable Long ttl) {
         this.ttl = ttl;
     }
@@ -153,7 +155,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return timeout;
     }
 
-    /** How long to wait for the lock, in milliseconds; null for that of the engine. */
+    /** Sets how long to wait for the lock, in milliseconds; null for the timeout of the engine. */
     public void setTimeout(@Nullable Long timeout) {
         this.timeout = timeout;
     }
@@ -163,7 +165,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return maxHold;
     }
 
-    /** After how long the lock is not extended any more, in milliseconds. */
+    /** Sets the milliseconds after which the engine stops extending the lock. */
     public void setMaxHold(long maxHold) {
         this.maxHold = maxHold;
     }
@@ -173,7 +175,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return minHold;
     }
 
-    /** How long the lock is held at least, in milliseconds. */
+    /** Sets the minimum time to hold the lock, in milliseconds. */
     public void setMinHold(long minHold) {
         this.minHold = minHold;
     }
@@ -183,7 +185,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return onLost;
     }
 
-    /** What becomes of an exchange whose lock was lost. */
+    /** Sets how to handle a lost lock. */
     public void setOnLost(OnLost onLost) {
         this.onLost = onLost;
     }
@@ -193,7 +195,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         return failIfNotAcquired;
     }
 
-    /** Whether an exchange fails that did not get the lock. */
+    /** Sets whether an exchange fails if it does not get the lock. */
     public void setFailIfNotAcquired(boolean failIfNotAcquired) {
         this.failIfNotAcquired = failIfNotAcquired;
     }

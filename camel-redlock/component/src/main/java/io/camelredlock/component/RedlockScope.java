@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-/** How long a lock is held. Named as it is written in an endpoint. */
+/** How long an exchange holds a lock. The constants are spelled as in a URI. */
 public enum RedlockScope {
-    /** Until it is released, or the exchange is over. */
+    /** Until a step releases it or the exchange completes. */
     exchange,
-    /** Until it is released, whatever becomes of the exchange, or the longest hold is over. */
+    /** Until a step releases it or maxHold has passed, even if the exchange has completed. */
     manual
 }

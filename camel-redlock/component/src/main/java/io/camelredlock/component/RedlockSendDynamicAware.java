@@ -9,9 +9,9 @@ import org.apache.camel.support.component.SendDynamicAwareSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets all keys of a dynamic {@code toD("redlock:order-${header.id}?…")} share one endpoint. What the route wrote behind the
- * first question mark outside of an expression are the options; everything before is the key, whatever it evaluates to, and
- * is never parsed.
+ * Lets all keys of a dynamic {@code toD("redlock:order-${header.id}?…")} share one endpoint. The options start at the
+ * first question mark that the route wrote outside an expression. The rest of the evaluated URI is the key; it is never
+ * parsed, so it needs no escaping.
  */
 @SendDynamic("redlock")
 public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
@@ -20,7 +20,7 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
 
     private volatile @Nullable Written written;
 
-    /** Options are known by where they are written, so Camel need not learn their names; on 4.14 it could not from this jar. */
+    /** Skips loading the option names: this class does not need them, and Camel 4.14 cannot find them in this jar. */
     @Override
     protected void doInit() {}
 
@@ -35,7 +35,7 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
         int begin = getScheme().length() + 1 + (originalUri.startsWith(getScheme() + "://") ? 2 : 0);
         if (!uri.endsWith(options) || uri.length() < begin + options.length()) {
             throw new IllegalArgumentException(
-                    "cannot tell the key from the options in " + uri + ", evaluated from " + originalUri);
+                    "cannot separate the key from the options in " + uri + ", evaluated from " + originalUri);
         }
         return new Split(uri, originalUri, uri.substring(begin, uri.length() - options.length()), options);
     }
@@ -56,7 +56,7 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
         return null;
     }
 
-    /** One of these serves one step of a route, whose text stays the same. */
+    /** Caches the result, because each instance serves one step of a route. */
     private Written written(String originalUri) {
         Written known = written;
         if (known == null || !known.uri.equals(originalUri)) {
@@ -67,7 +67,7 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
         return known;
     }
 
-    /** The step as it is written, and its options with the question mark. */
+    /** The URI as written in the route, and its options including the question mark. */
     private record Written(String uri, String options, boolean dynamic) {
 
         static Written of(String uri, String resolved) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameContaining;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -14,6 +17,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.camelredlock.core.HouseRules;
+import java.util.List;
 import org.apache.camel.spi.Metadata;
 
 /** Looks at core and jedis as well, for what only shows when all three are seen together. */
@@ -34,8 +38,15 @@ final class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("io.camelredlock.jedis..")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("redis.clients..");
+            .dependOnClassesThat(
+                    resideInAPackage("redis.clients..").and(not(simpleNameContaining("RedisCredentials"))));
+
+    @ArchTest
+    static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
+            "io.camelredlock.component", List.of("engine", "routes", "monitor", "cluster", "lock"));
+
+    @ArchTest
+    static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.component");
 
     @ArchTest
     static final ArchRule HEADER_CONSTANTS_ARE_OURS_AND_DOCUMENTED = fields().that()

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.master.MasterComponent;
 import org.apache.camel.component.seda.SedaEndpoint;
-import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.support.cluster.ClusterServiceSelectors;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class CamelCasesIT extends TwoMembers {
 
     @Test
-    void c06AnIsolatedLeaderStopsItsRouteBeforeTheNextStarts(RedisNodes nodes) throws Exception {
+    void anIsolatedLeaderStopsItsRouteBeforeTheNextStarts(RedisNodes nodes) throws Exception {
         try (NodeLinks links = nodes.links();
                 TestMember isolated = TestMember.of(links.addresses(), "isolated")) {
             isolated.service.setClusterId("both ways");
@@ -42,7 +41,7 @@ final class CamelCasesIT extends TwoMembers {
     }
 
     @Test
-    void c12OfTwoServicesTheSelectedOneIsUsed(RedisNodes nodes) throws Exception {
+    void ofTwoServicesTheSelectedOneIsUsed(RedisNodes nodes) throws Exception {
         RedlockClusterService second = new RedlockClusterService();
         second.setId("second");
         second.setNodes(nodes.addresses());
@@ -63,7 +62,7 @@ final class CamelCasesIT extends TwoMembers {
     }
 
     @Test
-    void c22EachNamespaceIsLedByWhoHasRoutesForItAndHasAKeyOfItsOwn(RedisNodes nodes) throws Exception {
+    void eachNamespaceIsLedByWhoHasRoutesForItAndHasAKeyOfItsOwn(RedisNodes nodes) throws Exception {
         a.route(ticking("one", "a")).start();
         b.route(ticking("two", "b")).start();
 
@@ -75,7 +74,7 @@ final class CamelCasesIT extends TwoMembers {
     }
 
     @Test
-    void c51AFollowerTakesNothingFromItsQueue() throws Exception {
+    void aFollowerTakesNothingFromItsQueue() throws Exception {
         a.route(ticking("orders", "a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(new RouteBuilder() {
@@ -98,13 +97,11 @@ final class CamelCasesIT extends TwoMembers {
     }
 
     @Test
-    void c63NodesThatForgetAllHaveOneLeaderAgainAndNeverTwo(RedisNodes nodes) throws Exception {
+    void nodesThatForgetAllHaveOneLeaderAgainAndNeverTwo(RedisNodes nodes) throws Exception {
         a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(underPolicy("b")).start();
-        await().atMost(SOON)
-                .until(() -> TestMember.leaderOf(b.service.peek("orders").orElseThrow())
-                        .equals(a.id()));
+        await().atMost(SOON).until(() -> TestMember.leaderOf(b.peek("orders")).equals(a.id()));
 
         nodes.forEach(RedisNode::flush);
 
@@ -119,22 +116,6 @@ final class CamelCasesIT extends TwoMembers {
     }
 
     private RouteBuilder ticking(String namespace, String who) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() {
-                from("master:" + namespace + ":timer:work?delay=0&period=20").process(journal.step(who));
-            }
-        };
-    }
-
-    private RouteBuilder underPolicy(String who) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() throws Exception {
-                from("timer:work?delay=0&period=20")
-                        .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
-                        .process(journal.step(who));
-            }
-        };
+        return TestRoutes.master(namespace, "work", journal.step(who));
     }
 }

@@ -13,17 +13,18 @@ import java.util.concurrent.Executor;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.cluster.ClusteredRouteController;
-import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routes with a ClusteredRoutePolicy or under a ClusteredRouteController, on two members. */
+@Tag("camel-versions")
 final class ClusteredRoutesIT extends TwoMembers {
 
     @Test
     void aPolicyRouteRunsOnTheLeaderAndMovesWithTheLeadership() throws Exception {
-        a.route(underPolicy(journal.step("a"))).start();
+        a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
-        b.route(underPolicy(journal.step("b"))).start();
+        b.route(underPolicy("b")).start();
 
         disable(a, true);
         await().atMost(SOON).until(() -> journal.has("b"));
@@ -37,10 +38,10 @@ final class ClusteredRoutesIT extends TwoMembers {
     }
 
     @Test
-    void aLeadershipThatMovesIsKeptUntilThePolicysRouteHasStopped() throws Exception {
-        a.route(underPolicy(journal.workUntil(workMayEnd, "a"))).start();
+    void keepsLeadershipUntilThePolicyRouteStops() throws Exception {
+        a.route(TestRoutes.clustered(journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
-        b.route(underPolicy(journal.step("b"))).start();
+        b.route(underPolicy("b")).start();
 
         disable(a, true);
         await().during(TTL.plusSeconds(1)).atMost(TTL.multipliedBy(3)).until(() -> !journal.has("b"));
@@ -55,13 +56,13 @@ final class ClusteredRoutesIT extends TwoMembers {
         a.start();
         a.leading("orders");
 
-        a.route(underPolicy(journal.step("a")));
+        a.route(underPolicy("a"));
 
         await().atMost(SOON).until(() -> journal.has("a"));
     }
 
     @Test
-    void c24ControlledRoutesFollowTheLeadership() throws Exception {
+    void controlledRoutesFollowTheLeadership() throws Exception {
         a.context.setRouteController(controller(a));
         a.route(timer(journal.step("a"))).start();
         await().atMost(SOON).until(() -> journal.has("a"));
@@ -76,7 +77,7 @@ final class ClusteredRoutesIT extends TwoMembers {
     }
 
     @Test
-    void c33AControllerThatStopsTheServiceFirstDoesNotGiveTheLeadershipAwayBeforeTheWorkEnded() throws Exception {
+    void keepsLeadershipWhenTheControllerStopsFirst() throws Exception {
         a.context.setRouteController(controller(a));
         a.route(timer(journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
@@ -93,17 +94,17 @@ final class ClusteredRoutesIT extends TwoMembers {
     }
 
     @Test
-    void c32AServiceThatNobodyStartedStartsItself() throws Exception {
+    void aServiceThatNobodyStartedStartsItself() throws Exception {
         a.context.getRouteController().supervising().setInitialDelay(0);
-        a.route(underPolicy(journal.step("a"))).start();
+        a.route(underPolicy("a")).start();
 
         await().atMost(SOON).until(() -> a.service.isLeader("orders"));
         await().atMost(SOON).until(() -> journal.has("a"));
     }
 
     @Test
-    void c07AContextStopsWhileItsLeadershipComesAndGoes(RedisNodes nodes) throws Exception {
-        a.route(underPolicy(journal.step("a"))).start();
+    void aContextStopsWhileItsLeadershipComesAndGoes(RedisNodes nodes) throws Exception {
+        a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         Executor threads = task -> new Thread(task).start(); // the common pool may have only one
         CompletableFuture<Void> flapping = CompletableFuture.runAsync(
@@ -122,7 +123,7 @@ final class ClusteredRoutesIT extends TwoMembers {
     }
 
     private static void disable(TestMember member, boolean disabled) {
-        member.service.peek("orders").orElseThrow().setDisabled(disabled);
+        member.peek("orders").setDisabled(disabled);
     }
 
     private static ClusteredRouteController controller(TestMember member) throws Exception {
@@ -138,17 +139,6 @@ final class ClusteredRoutesIT extends TwoMembers {
             @Override
             public void configure() {
                 from("timer:work?delay=0&period=20").process(step);
-            }
-        };
-    }
-
-    private static RouteBuilder underPolicy(Processor step) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() throws Exception {
-                from("timer:work?delay=0&period=20")
-                        .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
-                        .process(step);
             }
         };
     }

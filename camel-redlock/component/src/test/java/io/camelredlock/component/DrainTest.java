@@ -5,6 +5,8 @@ import static io.camelredlock.component.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.internal.routes.Drain;
+import io.camelredlock.component.internal.routes.WatchedRoute;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -29,7 +31,7 @@ final class DrainTest {
     }
 
     @Test
-    void aRouteThatIsForcedDownAndRemovedBeforeTheTimersRunIsNotTakenForAQuietOne() throws Exception {
+    void aRemovedBusyRouteHasNotDrained() throws Exception {
         try (DefaultCamelContext context = new DefaultCamelContext()) {
             context.addRoutes(working());
             context.start();
@@ -40,7 +42,7 @@ final class DrainTest {
 
             Drain drain = new Drain(
                     List.of(WatchedRoute.stopping(context.getRoute("work"))), () -> true, () -> forced.complete(null));
-            drain.begin(timers);
+            drain.start(timers);
             context.getRouteController().stopRoute("work", 1, TimeUnit.SECONDS);
             context.removeRoute("work");
             removed.complete(null);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -42,7 +43,7 @@ final class DurationOptionsTest {
                         || "java.time.Duration".equals(option.getValue().get("javaType")))
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).contains("ttl", "timeout");
+        assertThat(names).isNotEmpty();
         return names;
     }
 
@@ -78,7 +79,7 @@ final class DurationOptionsTest {
         main.start();
 
         assertThatThrownBy(() -> main.getCamelContext().getEndpoint("redlock:x?minHold=20X"))
-                .hasStackTraceContaining("minHold: '20X' is no duration")
+                .hasStackTraceContaining("minHold: '20X' is not a duration")
                 .hasStackTraceContaining("PT5S");
     }
 
@@ -100,7 +101,11 @@ final class DurationOptionsTest {
         main.start();
         Path description = BEANS.resolve(type.getSimpleName() + ".json");
         JsonObject described = json(description).getMap("bean");
-        List<String> options = durationsAmong(described.getMap("properties"));
+        List<String> options = new ArrayList<>(durationsAmong(described.getMap("properties")));
+        if (type == RedlockClusterService.class) {
+            options.addAll(durationsAmong(json(COMPONENT).getMap("componentProperties")));
+        }
+        assertThat(options).contains("ttl", "timeout");
         Object bean = type.getConstructor().newInstance();
 
         PropertyBindingSupport.bindProperties(

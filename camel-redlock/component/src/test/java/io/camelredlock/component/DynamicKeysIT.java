@@ -3,31 +3,23 @@ package io.camelredlock.component;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.List;
 import java.util.Map;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that are worked out for each exchange. */
-final class DynamicKeysIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private LockContext locks;
+@Tag("camel-versions")
+final class DynamicKeysIT extends OneLockContext {
 
     @BeforeEach
-    void startRoutes(RedisNodes nodes) throws Exception {
-        locks = new LockContext(nodes);
+    void startRoutes() throws Exception {
         locks.context.getPropertiesComponent().addInitialProperty("wait", "4s");
         locks.start(new RouteBuilder() {
             @Override
@@ -51,11 +43,6 @@ final class DynamicKeysIT {
                 assertThat(names).allMatch(name -> locks.isHeld(String.valueOf(name)));
             }
         });
-    }
-
-    @AfterEach
-    void stop() {
-        locks.close();
     }
 
     @ParameterizedTest

@@ -15,12 +15,13 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.main.Main;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the manual shows runs; {@link ManualTest} holds that it shows this. */
+/** Runs the examples of the manual of the cluster service. */
 final class ExamplesIT {
 
     @RegisterExtension
@@ -49,7 +50,7 @@ final class ExamplesIT {
     }
 
     @Test
-    void c65AServiceThatIsBoundToMainLeads() throws Exception {
+    void aServiceThatIsBoundToMainLeads() throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(REDIS.nodes().addresses());
         service.setTtl(5_000);
@@ -70,6 +71,7 @@ final class ExamplesIT {
     }
 
     @Test
+    @Tag("after-camel-4.14")
     void aMainApplicationWithPropertiesOnlyLeadsAtTheFirstTry() throws Exception {
         Main main = new Main();
         main.setPropertyPlaceholderLocations("classpath:examples/cluster-service.properties");
@@ -85,7 +87,7 @@ final class ExamplesIT {
             await().atMost(SOON).until(() -> journal.has("works"));
             RedlockClusterService service = main.getCamelContext().hasService(RedlockClusterService.class);
             assertThat(service.getTtl()).isEqualTo(5_000);
-            assertThat(service.memberId()).startsWith("orders-");
+            assertThat(service.views().member().id()).startsWith("orders-");
         } finally {
             main.stop();
         }

@@ -4,11 +4,8 @@ package io.camelredlock.component;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
@@ -17,36 +14,18 @@ import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.engine.PooledExchangeFactory;
 import org.apache.camel.support.SynchronizationAdapter;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** With which exchange a lock goes where Camel takes an exchange. */
-final class ExchangeScopeIT {
+@Tag("camel-versions")
+final class ExchangeScopeIT extends OneLockContext {
 
     private static final String ACQUIRE = "redlock:orders?operation=tryAcquire";
     private static final String RELEASE = "redlock:orders?operation=release&failIfNotAcquired=false";
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private final CountDownLatch workMayEnd = new CountDownLatch(1);
-    private LockContext locks;
-
-    @BeforeEach
-    void createContext(RedisNodes nodes) {
-        locks = new LockContext(nodes);
-    }
-
-    @AfterEach
-    void stop() {
-        workMayEnd.countDown();
-        locks.close();
-    }
 
     static Stream<Arguments> steps() {
         return Stream.of(
@@ -140,10 +119,6 @@ final class ExchangeScopeIT {
                                 .aggregate(r.constant(1), AggregationStrategies.useLatest())
                                 .completionSize(1)
                                 .to("direct:next")));
-    }
-
-    private static Arguments row(String name, Consumer<RouteBuilder> route) {
-        return Arguments.of(name, route);
     }
 
     private void start(Consumer<RouteBuilder> route) throws Exception {

@@ -54,7 +54,7 @@ final class FullNodesIT {
 
     private void assertAllSayThatNodesAreFull() {
         DevConsole console = PluginHelper.getDevConsoleResolver(member.context).resolveDevConsole("redlock");
-        ManagedRedlockService managed = new ManagedRedlockService(member.service);
+        ManagedRedlockService managed = new ManagedRedlockService(member.service.views());
 
         assertThat(health().getState()).isEqualTo(State.DOWN);
         assertThat(health().getMessage().orElseThrow()).contains("no quorum", "memory");

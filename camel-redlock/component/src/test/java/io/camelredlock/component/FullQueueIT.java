@@ -4,31 +4,19 @@ package io.camelredlock.component;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Whose a lock is when a seda queue takes it but not the exchange. */
-final class FullQueueIT {
+final class FullQueueIT extends OneLockContext {
 
     private static final String QUEUE = "seda:work?size=1&waitForTaskToComplete=Never";
 
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private final CountDownLatch workMayEnd = new CountDownLatch(1);
-    private LockContext locks;
-
     @BeforeEach
-    void fillTheQueue(RedisNodes nodes) throws Exception {
-        locks = new LockContext(nodes);
+    void fillTheQueue() throws Exception {
         locks.start(new RouteBuilder() {
             @Override
             public void configure() {
@@ -61,12 +49,6 @@ final class FullQueueIT {
         send("direct:once", 1);
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("work begins"));
         send("direct:once", 2);
-    }
-
-    @AfterEach
-    void stop() {
-        workMayEnd.countDown();
-        locks.close();
     }
 
     private Exchange send(String uri, int id) {

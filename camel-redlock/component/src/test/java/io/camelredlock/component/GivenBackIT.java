@@ -5,40 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.ProcessorDefinition;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lock that was given back, by whomever, covers nothing any more. */
-final class GivenBackIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private final CountDownLatch givenBack = new CountDownLatch(1);
-    private LockContext locks;
-
-    @BeforeEach
-    void createContext(RedisNodes nodes) {
-        locks = new LockContext(nodes);
-    }
-
-    @AfterEach
-    void stop() {
-        givenBack.countDown();
-        locks.close();
-    }
+final class GivenBackIT extends OneLockContext {
 
     private Exchange send(Consumer<RouteBuilder> route) throws Exception {
         locks.start(new RouteBuilder() {
@@ -46,7 +23,7 @@ final class GivenBackIT {
             public void configure() {
                 route.accept(this);
                 from("direct:copy")
-                        .process(exchange -> givenBack.await(30, TimeUnit.SECONDS))
+                        .process(exchange -> workMayEnd.await(30, TimeUnit.SECONDS))
                         .to("redlock:orders?operation=tryAcquire&failIfNotAcquired=false")
                         .process(exchange -> locks.journal.write(
                                 "acquired: " + exchange.getMessage().getHeader(RedlockConstants.ACQUIRED)));
@@ -65,7 +42,7 @@ final class GivenBackIT {
     }
 
     @Test
-    void aCopyDoesNotEnterWhatItsOriginalReleasedAndSomebodyElseHas() throws Exception {
+    void aCopyCannotEnterAReleasedLock() throws Exception {
         assertThat(send(r -> r.from("direct:start")
                                 .to("redlock:orders")
                                 .wireTap("direct:copy")
@@ -75,7 +52,7 @@ final class GivenBackIT {
         locks.awaitFree("orders");
         Lease theirs = locks.heldByOther("orders");
 
-        givenBack.countDown();
+        workMayEnd.countDown();
 
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("acquired: false"));
         theirs.release();
@@ -87,7 +64,7 @@ final class GivenBackIT {
         locks.awaitFree("orders");
         Lease theirs = locks.heldByOther("orders");
 
-        givenBack.countDown();
+        workMayEnd.countDown();
 
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("acquired: false"));
         theirs.release();
@@ -102,7 +79,7 @@ final class GivenBackIT {
                         .getException())
                 .isNull();
 
-        givenBack.countDown();
+        workMayEnd.countDown();
 
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("acquired: false"));
     }

@@ -10,8 +10,10 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A lease that goes with a message through a broker, from one context to another. */
+@ResourceLock("broker")
 final class HandoverOverJmsIT {
 
     @RegisterExtension
@@ -21,7 +23,7 @@ final class HandoverOverJmsIT {
     static final JmsBroker BROKER = new JmsBroker();
 
     @Test
-    void theLockGoesAlongAndAMessageThatComesAgainIsRefusedWithTheReason(RedisNodes nodes) throws Exception {
+    void theLockTravelsAndADuplicateIsRefused(RedisNodes nodes) throws Exception {
         try (LockContext giver = new LockContext(nodes);
                 LockContext taker = new LockContext(nodes)) {
             giver.context.addComponent("jms", BROKER.component());

@@ -15,12 +15,14 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lease that one context hands over and another adopts: who holds it when, and what is refused. */
+@Tag("camel-versions")
 final class HandoverStepsIT {
 
     @RegisterExtension
@@ -106,7 +108,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void whoTakesHoldsWithAHigherFencingTokenUntilItsExchangeIsOver() {
+    void theAdopterGetsAHigherToken() {
         Lease before = giver.heldByOther("orders");
         long first = before.fencingToken();
         before.release();
@@ -222,7 +224,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void withoutAQuorumNothingIsHandedOverAndTheExchangeStillHolds(RedisNodes nodes) throws Exception {
+    void aFailedHandoverKeepsTheLock(RedisNodes nodes) throws Exception {
         giver.context.addRoutes(new RouteBuilder() {
             @Override
             public void configure() {

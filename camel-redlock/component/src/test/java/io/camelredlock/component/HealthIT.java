@@ -17,17 +17,19 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheck.State;
 import org.apache.camel.health.HealthCheckRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the health check of a cluster service says, and when it is there. */
+@Tag("camel-versions")
 final class HealthIT {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
     @Test
-    void c71LeaderAndFollowerAreUpAndSayWhatTheyAre(RedisNodes nodes) throws Exception {
+    void leaderAndFollowerAreUpAndSayWhatTheyAre(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a");
                 TestMember b = TestMember.started(nodes, "b")) {
             a.leading("orders");
@@ -44,7 +46,7 @@ final class HealthIT {
     }
 
     @Test
-    void c05ALeaderWhoseRouteDidNotStartSaysSo(RedisNodes nodes) throws Exception {
+    void aLeaderWhoseRouteDidNotStartSaysSo(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.of(nodes, "a")) {
             a.context.addComponent("broken", new BrokenComponent());
             a.route(new RouteBuilder() {
@@ -58,13 +60,13 @@ final class HealthIT {
             await().atMost(SOON).until(() -> namespace(a).containsValue("leader"));
             await().atMost(SOON).until(() -> BrokenComponent.STARTS.get() > 0);
             assertThat(namespace(a)).containsEntry("idleRoutes", List.of("orders"));
-            assertThat(a.service.report().toString()).contains("leader", "ROUTES NOT STARTED [orders]");
+            assertThat(a.service.views().report().toString()).contains("leader", "ROUTES NOT STARTED [orders]");
             assertThat(stateOf(a)).isEqualTo(State.UP);
         }
     }
 
     @Test
-    void aMemberIsDownWithoutQuorumForLongerThanOneTtlAndUpWhenItIsBack(RedisNodes nodes) throws Exception {
+    void isDownWithoutQuorumAndRecovers(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a")) {
             a.leading("orders");
             nodes.all().subList(0, 2).forEach(RedisNode::kill);
@@ -94,8 +96,8 @@ final class HealthIT {
                 TestMember b = TestMember.of(nodes, "b")) {
             b.service.setHealthCheckMode("detailsOnly");
             b.start();
-            a.service.leave();
-            b.service.leave();
+            a.service.views().contextStopping();
+            b.service.views().contextStopping();
 
             assertThat(stateOf(a)).isEqualTo(State.DOWN);
             assertThat(stateOf(b)).isEqualTo(State.UP);
@@ -104,7 +106,7 @@ final class HealthIT {
     }
 
     @Test
-    void c73ThereIsOneCheckHoweverOftenRoutesComeAndGoAndNoneWithoutTheService(RedisNodes nodes) throws Exception {
+    void keepsOneCheckPerService(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a")) {
             for (int time = 0; time < 20; time++) {
                 a.route(new RouteBuilder() {
@@ -126,7 +128,7 @@ final class HealthIT {
     }
 
     @Test
-    void c73TheCheckIsGoneWithItsContext(RedisNodes nodes) throws Exception {
+    void theCheckIsGoneWithItsContext(RedisNodes nodes) throws Exception {
         TestMember a = TestMember.started(nodes, "a");
         HealthCheckRegistry registry = HealthCheckRegistry.get(a.context);
         assertThat(registry.getCheck("redlock")).isPresent();
@@ -153,7 +155,7 @@ final class HealthIT {
 
     private static List<HealthCheck> checks(TestMember member) {
         return HealthCheckRegistry.get(member.context).stream()
-                .filter(RedlockHealthCheck.class::isInstance)
+                .filter(check -> check.getId().startsWith("redlock"))
                 .toList();
     }
 

@@ -7,14 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leadership under which nothing works goes to another, if that is wished. */
+@Tag("camel-versions")
 final class IdleLeaderIT extends TwoMembers {
 
     @BeforeEach
@@ -23,7 +26,7 @@ final class IdleLeaderIT extends TwoMembers {
     }
 
     @Test
-    void c05ALeaderWhoseRouteDoesNotStartGivesTheLeadershipAway() throws Exception {
+    void aLeaderWhoseRouteDoesNotStartGivesTheLeadershipAway() throws Exception {
         a.context.addComponent("broken", new BrokenComponent());
         a.route(route("master:orders:broken:queue", "a")).start();
         a.leading("orders");
@@ -31,6 +34,58 @@ final class IdleLeaderIT extends TwoMembers {
 
         await().atMost(SOON.multipliedBy(3)).until(() -> journal.has("b"));
         assertThat(a.service.isLeader("orders")).isFalse();
+    }
+
+    @Test
+    void resignsIfStartedConsumersAreNeverTriggered() throws Exception {
+        a.addService();
+        a.context.addEndpoint(
+                UnscheduledTimerEndpoint.URI,
+                new UnscheduledTimerEndpoint(a.context, () -> journal.write("not scheduled")));
+        a.route(TestRoutes.of(r -> {
+                    r.from("master:orders:" + UnscheduledTimerEndpoint.URI)
+                            .routeId("timer")
+                            .process(journal.step("a"));
+                    r.from("scheduler:poll?startScheduler=false")
+                            .routeId("poll")
+                            .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
+                            .process(journal.step("a"));
+                }))
+                .route(underPolicy("busy"))
+                .start();
+        await().atMost(SOON)
+                .until(() -> journal.has("not scheduled")
+                        && journal.has("busy")
+                        && a.context.getRouteController().getRouteStatus("poll").isStarted());
+        assertThat(idleRoutes()).containsExactly("poll", "timer");
+
+        b.route(ticking("b")).start();
+        a.context.getRouteController().suspendRoute("work");
+
+        await().atMost(SOON.multipliedBy(3)).until(() -> journal.has("b"));
+        assertThat(journal.has("a")).isFalse();
+    }
+
+    @Test
+    void consumersThatWaitOrHaveFinishedAreNotIdle() throws Exception {
+        for (String uri : List.of(
+                "timer:late?delay=1h",
+                "timer:once?delay=-1&repeatCount=1",
+                "scheduler:late?initialDelay=3600000",
+                "scheduler:once?initialDelay=0&delay=1&repeatCount=1",
+                "seda:empty")) {
+            a.route(route("master:orders:" + uri, "a"));
+        }
+        a.start();
+
+        await().atMost(SOON.multipliedBy(2)).until(() -> journal.count("a") >= 2);
+        await().during(Duration.ofMillis(500))
+                .atMost(SOON)
+                .until(() -> a.service.isLeader("orders") && idleRoutes().isEmpty());
+    }
+
+    private List<String> idleRoutes() {
+        return a.peek("orders").election().report().idleRoutes();
     }
 
     @Test
@@ -76,11 +131,11 @@ final class IdleLeaderIT extends TwoMembers {
                 .start();
         await().atMost(SOON).until(() -> journal.has("a"));
 
-        assertThat(a.service.peek("orders").orElseThrow().report().idleRoutes()).isEmpty();
+        assertThat(idleRoutes()).isEmpty();
     }
 
     @Test
-    void aRouteThatDoesNotStartByItselfKeepsNoLeaderWhoseOtherRouteIsStopped() throws Exception {
+    void aManualRouteDoesNotKeepAnIdleLeader() throws Exception {
         a.route(underPolicy("a"))
                 .route(new RouteBuilder() {
                     @Override
@@ -94,7 +149,7 @@ final class IdleLeaderIT extends TwoMembers {
 
         a.context.getRouteController().suspendRoute("work");
 
-        assertThat(a.service.peek("orders").orElseThrow().report().idleRoutes()).containsExactly("work");
+        assertThat(idleRoutes()).containsExactly("work");
         await().atMost(SOON.multipliedBy(3)).until(() -> journal.has("b"));
     }
 
@@ -110,18 +165,6 @@ final class IdleLeaderIT extends TwoMembers {
             @Override
             public void configure() {
                 from(uri).process(journal.step(who));
-            }
-        };
-    }
-
-    private RouteBuilder underPolicy(String who) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() throws Exception {
-                from("timer:work?delay=0&period=20")
-                        .routeId("work")
-                        .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
-                        .process(journal.step(who));
             }
         };
     }

@@ -12,10 +12,12 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Who leads, as the views of several members tell it. */
+@Tag("camel-versions")
 final class LeadershipIT {
 
     @RegisterExtension
@@ -37,7 +39,7 @@ final class LeadershipIT {
     }
 
     @Test
-    void c31FollowersNameTheRealLeaderAndNobodyWhenNobodyLeads() throws Exception {
+    void followersNameTheRealLeaderAndNobodyWhenNobodyLeads() throws Exception {
         RedlockClusterView ofA = a.leading("orders");
         RedlockClusterView ofB = b.view("orders");
 
@@ -71,7 +73,7 @@ final class LeadershipIT {
     }
 
     @Test
-    void c13TheServiceLeadsAgainAfterEveryRestartAndHoldsNothingInBetween(RedisNodes nodes) throws Exception {
+    void leadsAgainAfterEachRestart(RedisNodes nodes) throws Exception {
         RedlockClusterView view = a.leading("orders");
 
         for (int restart = 0; restart < 3; restart++) {
@@ -84,20 +86,21 @@ final class LeadershipIT {
     }
 
     @Test
-    void c11AReleasedViewStaysOutOfTheElectionWhenTheServiceRestarts() throws Exception {
+    void aRestartSkipsReleasedViews() throws Exception {
         a.service.releaseView(a.leading("orders"));
 
         a.service.stop();
         a.service.start();
 
         RedlockClusterView ofB = b.leading("orders");
-        assertThat(a.service.peek("orders"))
-                .hasValueSatisfying(view -> assertThat(view.isStarted()).isFalse());
+        assertThat(a.service.views().peek("orders"))
+                .hasValueSatisfying(
+                        election -> assertThat(election.view().isStarted()).isFalse());
         assertThat(leaderOf(ofB)).isEqualTo(b.id());
     }
 
     @Test
-    void c26MembersWithTheSameIdentityNeverBothLead(RedisNodes nodes) throws Exception {
+    void membersWithTheSameIdentityNeverBothLead(RedisNodes nodes) throws Exception {
         b.service.setId("same");
         a.service.setId("same");
         try (TestMember twin = TestMember.started(nodes, "a")) {
@@ -112,7 +115,7 @@ final class LeadershipIT {
     }
 
     @Test
-    void c52ServicesNamespacesAndContextsAreIndependent(RedisNodes nodes) throws Exception {
+    void servicesNamespacesAndContextsAreIndependent(RedisNodes nodes) throws Exception {
         RedlockClusterService second = new RedlockClusterService();
         second.setNodes(nodes.addresses());
         second.setKeyPrefix("other:");

@@ -16,10 +16,12 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a {@link RedlockLeadershipPolicy} lets through, and with which token. */
+@Tag("camel-versions")
 final class LeadershipPolicyIT {
 
     @RegisterExtension
@@ -85,7 +87,7 @@ final class LeadershipPolicyIT {
     }
 
     @Test
-    void anExchangeThatBeginsWithoutLeadershipIsRefusedBeforeItsFirstStep() throws Exception {
+    void refusesExchangesOnAFollower() throws Exception {
         a.context.getPropertiesComponent().addInitialProperty("team", "orders");
         policy.setNamespace("{{team}}");
         a.route(direct());
@@ -105,7 +107,7 @@ final class LeadershipPolicyIT {
     }
 
     @Test
-    void whatBeganUnderALeadershipThatDrainsGoesOnAndNothingElseBegins(RedisNodes nodes) throws Exception {
+    void aDrainAdmitsOnlyWorkThatHadStarted(RedisNodes nodes) throws Exception {
         policy.setNamespace("orders");
         a.route(direct());
         a.route(new RouteBuilder() {

@@ -19,10 +19,12 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the listeners of a view are told, and when, whatever the others do. */
+@Tag("camel-versions")
 final class ListenersIT {
 
     @RegisterExtension
@@ -49,7 +51,7 @@ final class ListenersIT {
     }
 
     @Test
-    void c21AListenerThatFailsKeepsNobodyFromLeading() {
+    void aListenerThatFailsKeepsNobodyFromLeading() {
         view.addEventListener(onChange(led -> {
             throw new IllegalStateException("a listener's own trouble");
         }));
@@ -62,7 +64,7 @@ final class ListenersIT {
     }
 
     @Test
-    void c29ANewListenerIsToldThePresentStateOnTheCallersThread() throws Exception {
+    void aNewListenerIsToldThePresentStateOnTheCallersThread() throws Exception {
         view.addEventListener(writing("early"));
         assertThat(journal.entries()).containsExactly("early follows");
         view.setDisabled(false);
@@ -74,7 +76,7 @@ final class ListenersIT {
     }
 
     @Test
-    void c30AllListenersAreToldEachGainAndLossInOrder() {
+    void allListenersAreToldEachGainAndLossInOrder() {
         List<String> names = List.of("one", "two", "three", "four");
         names.forEach(name -> view.addEventListener(writing(name)));
 
@@ -88,7 +90,7 @@ final class ListenersIT {
     }
 
     @Test
-    void c37ASlowListenerHoldsUpNeitherTheOthersNorTheExtensions() {
+    void aSlowListenerHoldsUpNeitherTheOthersNorTheExtensions() {
         view.addEventListener(onChange(led -> {
             if (led) {
                 waitForTheEnd();
@@ -105,7 +107,7 @@ final class ListenersIT {
     }
 
     @Test
-    void c37AListenerMayRemoveItselfAndAddAnotherInItsCallback() {
+    void aListenerMayRemoveItselfAndAddAnotherInItsCallback() {
         view.addEventListener(new CamelClusterEventListener.Leadership() {
             @Override
             public void leadershipChanged(CamelClusterView changed, CamelClusterMember leader) {
@@ -143,7 +145,7 @@ final class ListenersIT {
     }
 
     @Test
-    void aSlowListenerThatSawALeadershipGivenUpIsToldThatItGoesOn() {
+    void aSlowListenerSeesAResumedTerm() {
         CompletableFuture<Void> called = new CompletableFuture<>();
         CompletableFuture<Void> mayLook = new CompletableFuture<Void>().completeOnTimeout(null, 30, TimeUnit.SECONDS);
         CompletableFuture<Void> hasLooked = new CompletableFuture<>();
@@ -173,13 +175,13 @@ final class ListenersIT {
     }
 
     @Test
-    void aListenerIsToldByTheNextEngineThoughTheLastOneCouldNotAnyMore() {
+    void listenersSurviveANewEngine() {
         view.addEventListener(writing("one"));
         view.setDisabled(false);
         await().atMost(SOON).until(() -> journal.has("one leads"));
 
         a.service.shutdown();
-        view.membersChanged(); // as a late thread of the engine may say
+        view.election().listeners().changed(); // as a late thread of the engine may say
         journal.clear();
         a.service.start();
 

@@ -8,7 +8,6 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,31 +15,18 @@ import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a failure leaves behind: nothing once it is over, and peace for what handles it until then. */
-final class LockAfterFailureIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private LockContext locks;
+final class LockAfterFailureIT extends OneLockContext {
 
     @BeforeEach
-    void createContext(RedisNodes nodes) {
-        locks = new LockContext(nodes);
+    void bindLoss(RedisNodes nodes) {
         locks.context.getRegistry().bind("lose", loseTheLock(nodes));
-    }
-
-    @AfterEach
-    void stop() {
-        locks.close();
     }
 
     private static Processor loseTheLock(RedisNodes nodes) {
@@ -97,10 +83,6 @@ final class LockAfterFailureIT {
                                 .to("mock:fallback")
                                 .end()
                                 .to("direct:goOn")));
-    }
-
-    private static Arguments row(String name, Consumer<RouteBuilder> route) {
-        return Arguments.of(name, route);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -167,7 +149,7 @@ final class LockAfterFailureIT {
     }
 
     @Test
-    void inACircuitBreakerTheLockOfTheRouteIsNotAcquiredASecondTime() throws Exception {
+    void aCircuitBreakerCannotReacquireTheLock() throws Exception {
         start(r -> r.from("direct:start")
                 .to("redlock:orders")
                 .circuitBreaker()

@@ -3,6 +3,7 @@ package io.camelredlock.component;
 
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.internal.lock.LossGuard;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
@@ -69,7 +70,7 @@ final class LockContext implements AutoCloseable {
 
     /** Until the first attempts to connect are over: one try to lock does not wait for them as long as they may take. */
     static void awaitConnections(RedlockComponent component) {
-        Redlock engine = component.engine().redlock();
+        Redlock engine = component.engine().get().redlock();
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(SOON)
                 .until(() -> engine.nodeConditions().values().stream().noneMatch("connecting"::equals));

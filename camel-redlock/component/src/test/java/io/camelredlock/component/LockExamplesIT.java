@@ -17,6 +17,7 @@ import org.apache.camel.main.Main;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +26,8 @@ import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.impl.matchers.GroupMatcher;
 
-/** What the manual of the component shows runs, in each DSL; {@link ComponentManualTest} holds that it shows this. */
+/** Runs the examples of the manual of the component, in each DSL. */
+@ResourceLock("broker")
 final class LockExamplesIT {
 
     @RegisterExtension

@@ -8,48 +8,18 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Loss;
 import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
-import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What becomes of an exchange whose lock is lost, and of a lock whose exchange takes long or ends early. */
-final class LockLossIT {
+@Tag("camel-versions")
+final class LockLossIT extends OneLockContext {
 
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private final CountDownLatch workMayEnd = new CountDownLatch(1);
     private final CompletableFuture<Lease> lease = new CompletableFuture<>();
-    private LockContext locks;
-
-    @BeforeEach
-    void createContext(RedisNodes nodes) {
-        locks = new LockContext(nodes);
-    }
-
-    @AfterEach
-    void stop() {
-        workMayEnd.countDown();
-        locks.close();
-    }
-
-    private void start(Consumer<RouteBuilder> route) throws Exception {
-        locks.start(new RouteBuilder() {
-            @Override
-            public void configure() {
-                route.accept(this);
-            }
-        });
-    }
 
     /** A long step under the lock. */
     private Processor work() {
@@ -72,7 +42,7 @@ final class LockLossIT {
 
     @Test
     void theNextStepFailsAndIsNotRedelivered(RedisNodes nodes) throws Exception {
-        start(r -> r.from("direct:start")
+        startRoutes(r -> r.from("direct:start")
                 .errorHandler(r.defaultErrorHandler()
                         .maximumRedeliveries(5)
                         .redeliveryDelay(1)
@@ -89,7 +59,7 @@ final class LockLossIT {
 
     @Test
     void stepsOfRoutesMadeBeforeAreGuardedToo(RedisNodes nodes) throws Exception {
-        start(r -> {
+        startRoutes(r -> {
             r.from("direct:next").process(locks.journal.step("after"));
             r.from("direct:start").to("redlock:orders").process(work()).to("direct:next");
             r.from("direct:outer").to("redlock:orders").to("direct:inner");
@@ -101,7 +71,7 @@ final class LockLossIT {
 
     @Test
     void anOnExceptionHandlesTheLossInPeace(RedisNodes nodes) throws Exception {
-        start(r -> {
+        startRoutes(r -> {
             r.onException(LeaseLostException.class)
                     .handled(true)
                     .process(locks.journal.step("handles"))
@@ -118,7 +88,7 @@ final class LockLossIT {
 
     @Test
     void theLossIsToldOnceSoThatARouteCanCatchIt(RedisNodes nodes) throws Exception {
-        start(r -> r.from("direct:start")
+        startRoutes(r -> r.from("direct:start")
                 .to("redlock:orders")
                 .doTry()
                 .process(work())
@@ -136,7 +106,7 @@ final class LockLossIT {
 
     @Test
     void aLossDoesNotDisturbADeadLetterRoute(RedisNodes nodes) throws Exception {
-        start(r -> {
+        startRoutes(r -> {
             r.from("direct:dead")
                     .errorHandler(r.noErrorHandler())
                     .process(work())
@@ -154,7 +124,7 @@ final class LockLossIT {
 
     @Test
     void aRouteMayIgnoreTheLoss(RedisNodes nodes) throws Exception {
-        start(r -> r.from("direct:start")
+        startRoutes(r -> r.from("direct:start")
                 .to("redlock:orders?onLost=ignore")
                 .process(work())
                 .process(locks.journal.step("after")));
@@ -165,7 +135,7 @@ final class LockLossIT {
 
     @Test
     void theLockIsExtendedForAsLongAsTheExchangeTakes(RedisNodes nodes) throws Exception {
-        start(r -> r.from("direct:start").to("redlock:orders").process(work()));
+        startRoutes(r -> r.from("direct:start").to("redlock:orders").process(work()));
         CompletableFuture<Exchange> working = locks.sendAsync("direct:start");
 
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("work begins"));
@@ -178,7 +148,7 @@ final class LockLossIT {
 
     @Test
     void noExchangeHoldsLongerThanMaxHold() throws Exception {
-        start(r -> r.from("direct:start")
+        startRoutes(r -> r.from("direct:start")
                 .to("redlock:orders?maxHold=1s")
                 .process(work())
                 .process(locks.journal.step("after")));
@@ -196,7 +166,7 @@ final class LockLossIT {
 
     @Test
     void aShortExchangeHoldsForMinHoldEvenIfItsContextStops() throws Exception {
-        start(r -> {
+        startRoutes(r -> {
             r.from("direct:short").to("redlock:tick?operation=tryAcquire&minHold=2s");
             r.from("direct:long").to("redlock:day?operation=tryAcquire&minHold=60s");
         });
@@ -214,7 +184,8 @@ final class LockLossIT {
 
     @Test
     void whatGoesOnAfterTheStopIsNotUnlockedButExpires() throws Exception {
-        start(r -> r.from("direct:start").to("redlock:orders").process(work()).process(locks.journal.step("after")));
+        startRoutes(
+                r -> r.from("direct:start").to("redlock:orders").process(work()).process(locks.journal.step("after")));
         locks.context.getShutdownStrategy().setTimeout(1);
         CompletableFuture<Exchange> working = locks.sendAsync("direct:start");
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("work begins"));

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,25 +15,20 @@ import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What each operation does, and what it says. */
-final class LockStepsIT {
+@Tag("camel-versions")
+final class LockStepsIT extends OneLockContext {
 
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private LockContext locks;
     private volatile Runnable beforeAgain = () -> {};
 
     @BeforeEach
-    void startRoutes(RedisNodes nodes) throws Exception {
-        locks = new LockContext(nodes);
+    void startRoutes() throws Exception {
         locks.start(new RouteBuilder() {
             @Override
             public void configure() {
@@ -79,11 +73,6 @@ final class LockStepsIT {
                 exchange.getMessage().getHeader(RedlockConstants.REMAINING, Long.class) > 2_000 ? "more" : "less");
     }
 
-    @AfterEach
-    void stop() {
-        locks.close();
-    }
-
     private static Object header(Exchange exchange, String name) {
         return exchange.getMessage().getHeader(name);
     }
@@ -115,7 +104,7 @@ final class LockStepsIT {
     }
 
     @Test
-    void l24_tryAcquireFailsClosed() {
+    void tryAcquireFailsClosed() {
         locks.heldByOther("orders");
 
         Exchange refused = locks.send("direct:try");
@@ -195,7 +184,7 @@ final class LockStepsIT {
     }
 
     @Test
-    void c58AReleaseWithoutALockTouchesNobodysAndSaysSo() {
+    void aReleaseWithoutALockTouchesNobodysAndSaysSo() {
         Lease theirs = locks.heldByOther("orders");
 
         assertThat(locks.send("direct:release").getException()).isInstanceOf(LockNotHeldException.class);
@@ -258,11 +247,11 @@ final class LockStepsIT {
     }
 
     @Test
-    void c49WhatWaitsIsToldWhenTheComponentStops() {
+    void whatWaitsIsToldWhenTheComponentStops() {
         locks.heldByOther("orders");
         CompletableFuture<Exchange> waiting = locks.sendAsync("direct:acquire");
         await().atMost(LockContext.SOON)
-                .until(() -> locks.component().engine().redlock().waiters() == 1);
+                .until(() -> locks.component().engine().get().redlock().waiters() == 1);
 
         locks.component().stop();
 

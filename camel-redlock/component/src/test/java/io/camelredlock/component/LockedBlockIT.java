@@ -9,39 +9,25 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Blocks of routes under a {@link RedlockPolicy}. */
-final class LockedBlockIT {
+@Tag("camel-versions")
+final class LockedBlockIT extends OneLockContext {
 
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private final CountDownLatch workMayEnd = new CountDownLatch(1);
     private final RedlockPolicy policy = new RedlockPolicy();
-    private LockContext locks;
 
     @BeforeEach
-    void createContext(RedisNodes nodes) {
-        locks = new LockContext(nodes);
+    void nameTheLock() {
         policy.setResource("order-${header.id}");
-    }
-
-    @AfterEach
-    void stop() {
-        workMayEnd.countDown();
-        locks.close();
     }
 
     private void start() throws Exception {

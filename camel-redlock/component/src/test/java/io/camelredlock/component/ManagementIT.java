@@ -23,10 +23,12 @@ import org.apache.camel.support.PluginHelper;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two cluster services in one context, as JMX and the dev console show and steer them. */
+@Tag("camel-versions")
 final class ManagementIT {
 
     @RegisterExtension
@@ -64,17 +66,19 @@ final class ManagementIT {
     }
 
     @Test
-    void c74EachServiceAndViewHasAnMBeanOfItsOwnThatIsRight() throws Exception {
+    void eachServiceAndViewHasAnMBeanOfItsOwnThatIsRight() throws Exception {
         awaitLeader(one.getView("orders"));
         two.getView("bills").setDisabled(true);
 
         assertThat(attribute("service=\"one\"", "Leading")).isEqualTo(List.of("orders"));
-        assertThat(attribute("service=\"one\"", "MemberId")).isEqualTo(one.memberId());
+        assertThat(attribute("service=\"one\"", "MemberId"))
+                .isEqualTo(one.views().member().id());
         assertThat(attribute("service=\"one\"", "Quorum")).isEqualTo(true);
         assertThat(attribute("service=\"two\"", "Namespaces")).isEqualTo(List.of("bills"));
         assertThat(attribute("service=\"two\"", "Leading")).isEqualTo(List.of());
         assertThat(attribute(view("one", "orders"), "Role")).isEqualTo("leader");
-        assertThat(attribute(view("one", "orders"), "LeaderId")).isEqualTo(one.memberId());
+        assertThat(attribute(view("one", "orders"), "LeaderId"))
+                .isEqualTo(one.views().member().id());
         assertThat((long) attribute(view("one", "orders"), "FencingToken")).isPositive();
         assertThat((long) attribute(view("one", "orders"), "ValidityMillis")).isBetween(1L, TTL.toMillis());
         awaitCounted(view("one", "orders"));
@@ -102,7 +106,7 @@ final class ManagementIT {
             b.start();
             RedlockClusterView ofB = b.view("orders");
             await().atMost(SOON) // since then it waits for its turn, which does not last long
-                    .until(() -> leaderOf(ofB).equals(one.memberId()));
+                    .until(() -> leaderOf(ofB).equals(one.views().member().id()));
 
             invoke(view("one", "orders"), "resign");
 
@@ -127,7 +131,7 @@ final class ManagementIT {
     }
 
     @Test
-    void aServiceThatIsCalledAsAnotherLeavesWhatTheOtherShowsAlone(RedisNodes nodes) throws Exception {
+    void servicesWithOneIdStaySeparate(RedisNodes nodes) throws Exception {
         RedlockClusterService twin = service(nodes, "one");
         context.addService(twin);
         twin.start();
@@ -144,7 +148,7 @@ final class ManagementIT {
     }
 
     @Test
-    void c52ServicesOfOneNameInTwoContextsOfOneNameAreBothShown(RedisNodes nodes) throws Exception {
+    void servicesOfOneNameInTwoContextsOfOneNameAreBothShown(RedisNodes nodes) throws Exception {
         try (DefaultCamelContext other = new DefaultCamelContext()) {
             other.getCamelContextExtension().setName("managed");
             other.addService(service(nodes, "one"));
@@ -169,7 +173,7 @@ final class ManagementIT {
                 .extracting("services")
                 .asInstanceOf(InstanceOfAssertFactories.LIST)
                 .hasSize(2);
-        assertThat(two.report().namespaces()).isEmpty();
+        assertThat(two.views().report().namespaces()).isEmpty();
         assertThat(console.supportMediaType(MediaType.JSON)).isTrue();
     }
 

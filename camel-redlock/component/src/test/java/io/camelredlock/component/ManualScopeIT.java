@@ -11,10 +11,12 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Locks that are held beyond the exchange that acquired them, and leases that go from one exchange to another. */
+@Tag("camel-versions")
 final class ManualScopeIT {
 
     @RegisterExtension
@@ -74,7 +76,7 @@ final class ManualScopeIT {
     }
 
     @Test
-    void theLockOutlivesItsExchangeAndIsReleasedByAnotherInAnotherContext() {
+    void anotherContextCanReleaseTheLock() {
         Lease lease = leaseOf(first.send("direct:acquire"));
         assertThat(first.isHeld("orders")).isTrue();
         assertThat(lease.isValid()).isTrue();

@@ -19,8 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Many exchanges over few keys on several members, some of which fail. */
+@Isolated("keeps all cores busy")
 final class ManyExchangesIT {
 
     private static final int EXCHANGES = Integer.getInteger("redlock.exchanges", 1_500);

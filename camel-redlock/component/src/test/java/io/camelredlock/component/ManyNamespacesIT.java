@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static io.camelredlock.component.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,10 +11,13 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** One member that leads a thousand namespaces. */
+@Isolated("counts the threads and the heap of the JVM")
 final class ManyNamespacesIT {
 
     private static final int NAMESPACES = 1_000;
@@ -25,7 +29,7 @@ final class ManyNamespacesIT {
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
     @Test
-    void c52AThousandNamespacesTakeNeitherAThreadEachNorMuchMemory(RedisNodes nodes) throws Exception {
+    void aThousandNamespacesTakeNeitherAThreadEachNorMuchMemory(RedisNodes nodes) throws Exception {
         long threadsBefore = Thread.activeCount();
         long heapBefore = heapInUse();
         Journal journal = new Journal();
@@ -48,6 +52,19 @@ final class ManyNamespacesIT {
                     .atMost(TestMember.TTL.multipliedBy(4))
                     .until(() -> views.stream()
                             .allMatch(view -> view.getLocalMember().isLeader()));
+        }
+    }
+
+    @Test
+    void manyConsumersCostNoThreads(RedisNodes nodes) throws Exception {
+        Journal journal = new Journal();
+        try (TestMember a = TestMember.started(nodes, "a")) {
+            int before = Thread.activeCount();
+            a.route(TestRoutes.of(r -> IntStream.range(0, 100)
+                    .forEach(number -> r.from("redlock:orders-" + number).process(journal.step("event")))));
+
+            await().atMost(SOON).until(() -> journal.count("event") == 100);
+            assertThat(Thread.activeCount() - before).isLessThan(MOST_THREADS);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code master:} routes of two members. */
@@ -33,7 +34,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void c03ARouteStopsAndStartsWhileTheLeadershipComesAndGoes() throws Exception {
+    void aRouteStopsAndStartsWhileTheLeadershipComesAndGoes() throws Exception {
         a.route(ticking("a")).start();
         RedlockClusterView view = a.leading("orders");
         CompletableFuture<Void> stopsAndStarts = CompletableFuture.runAsync(() -> {
@@ -54,7 +55,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void c11TheRemovedRoutesNamespaceIsNotEnteredAgainByARestartOfTheService() throws Exception {
+    void aRestartSkipsRemovedRoutes() throws Exception {
         a.route(ticking("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         a.context.getRouteController().stopRoute("work");
@@ -69,7 +70,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void c14AForcedStopOfTheViewStopsTheConsumerFirstAndFreesTheKeyThen(RedisNodes nodes) throws Exception {
+    void stopViewStopsTheConsumerBeforeReleasing(RedisNodes nodes) throws Exception {
         a.route(ticking("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
 
@@ -86,7 +87,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void c28NoTickBeforeTheFirstGainAndNeverFromBothMembers(RedisNodes nodes) throws Exception {
+    void noTickBeforeTheFirstGainAndNeverFromBothMembers(RedisNodes nodes) throws Exception {
         for (int run = 0; run < 5; run++) {
             String namespace = "run" + run;
             try (TestMember one = TestMember.of(nodes, "one").route(timer(namespace, checked("one", namespace)));
@@ -102,20 +103,20 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void c29ASecondRouteOfANamespaceStartsAtOnceOnTheLeaderAndIsIdleOnTheFollower() throws Exception {
+    void aSecondRouteRunsOnlyOnTheLeader() throws Exception {
         a.route(ticking("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(ticking("b")).start();
 
-        a.route(timer("orders", "second", journal.step("a2")));
-        b.route(timer("orders", "second", journal.step("b2")));
+        a.route(TestRoutes.master("orders", "second", journal.step("a2")));
+        b.route(TestRoutes.master("orders", "second", journal.step("b2")));
 
         await().atMost(SOON).until(() -> journal.count("a2") > 3);
         assertThat(journal.has("b2")).isFalse();
     }
 
     @Test
-    void c33LeadershipIsKeptUntilTheLastExchangeEndedWhenARouteStops(RedisNodes nodes) throws Exception {
+    void drainsBeforeReleasingWhenTheRouteStops(RedisNodes nodes) throws Exception {
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
         b.route(ticking("b")).start();
@@ -131,7 +132,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void c33LeadershipIsKeptUntilTheLastExchangeEndedWhenTheContextStops() throws Exception {
+    void drainsBeforeReleasingWhenTheContextStops() throws Exception {
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
         b.route(ticking("b")).start();
@@ -163,8 +164,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void whatIsNotDoneWhenTheStopIsForcedLetsTheLeadershipExpireInsteadOfGivingItAway(RedisNodes nodes)
-            throws Exception {
+    void aForcedStopLetsTheLeadershipExpire(RedisNodes nodes) throws Exception {
         a.context.getShutdownStrategy().setTimeout(1);
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
@@ -177,7 +177,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void aRouteWhoseStopTimesOutAndThatIsRemovedLetsItsLeadershipExpire(RedisNodes nodes) throws Exception {
+    void aRemovedBusyRouteLetsTheLeadershipExpire(RedisNodes nodes) throws Exception {
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
 
@@ -190,12 +190,13 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void c01AConsumerThatStartedAfterTheLossIsStoppedByTheNextAnnouncement() throws Exception {
-        a.context.getExecutorServiceManager().setThreadNamePattern("c01 #name#");
+    @Tag("after-camel-4.14")
+    void stopsAConsumerThatStartedAfterTheLoss() throws Exception {
+        a.context.getExecutorServiceManager().setThreadNamePattern("late #name#");
         a.route(ticking("a")).start();
         RedlockClusterView view = a.leading("orders");
 
-        await().atMost(SOON).until(() -> isThere("c01 Leadership")); // since camel-master has been told
+        await().atMost(SOON).until(() -> isThere("late Leadership")); // since camel-master has been told
         view.setDisabled(true); // within the second that camel-master waits before it starts the consumer
         await().atMost(SOON).until(() -> journal.has("a"));
 
@@ -214,30 +215,16 @@ final class MasterRouteIT extends TwoMembers {
         return journal.count("a") == before;
     }
 
-    private RouteBuilder ticking(String who) {
-        return timer("orders", journal.step(who));
-    }
-
     private static RouteBuilder timer(String namespace, Processor step) {
-        return timer(namespace, "work", step);
-    }
-
-    private static RouteBuilder timer(String namespace, String routeId, Processor step) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() {
-                from("master:" + namespace + ":timer:" + routeId + "?delay=0&period=20")
-                        .routeId(routeId)
-                        .process(step);
-            }
-        };
+        return TestRoutes.master(namespace, "work", step);
     }
 
     /** Writes who ticks, and that somebody does who does not lead. */
     private Processor checked(String who, String namespace) {
         return exchange -> {
             RedlockClusterService service = exchange.getContext().hasService(RedlockClusterService.class);
-            boolean holds = service.peek(namespace).orElseThrow().fencingToken().isPresent();
+            boolean holds =
+                    service.views().peek(namespace).orElseThrow().fencingToken().isPresent();
             journal.write(holds ? who : who + " without leading");
         };
     }

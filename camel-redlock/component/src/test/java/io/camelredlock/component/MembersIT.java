@@ -16,9 +16,11 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who takes part in a cluster, as each member, each namespace and each kind of listener sees it. */
+@Tag("camel-versions")
 final class MembersIT extends TwoMembers {
 
     @Test
@@ -39,7 +41,7 @@ final class MembersIT extends TwoMembers {
     }
 
     @Test
-    void c26MembersOfOneNameAreToldApart() throws Exception {
+    void membersOfOneNameAreToldApart() throws Exception {
         b.service.setMemberId("a");
         a.start();
         b.start();
@@ -72,11 +74,11 @@ final class MembersIT extends TwoMembers {
         await().atMost(SOON).until(() -> journal.has("MEMBER_LEFT " + left));
         assertThat(journal.entries())
                 .containsExactly("MEMBER_JOINED " + a.id(), "MEMBER_JOINED " + left, "MEMBER_LEFT " + left);
-        assertThat(a.service.report().members()).containsExactly(a.id());
+        assertThat(a.service.views().report().members()).containsExactly(a.id());
     }
 
     @Test
-    void c39AMemberThatIsCutOffVanishesWhenItsTimeIsOver(RedisNodes nodes) throws Exception {
+    void aMemberThatIsCutOffVanishesWhenItsTimeIsOver(RedisNodes nodes) throws Exception {
         a.service.setClusterId("both ways"); // the ways to the nodes differ
         a.start();
         try (NodeLinks links = nodes.links();
@@ -106,7 +108,7 @@ final class MembersIT extends TwoMembers {
     }
 
     @Test
-    void aConsumerWithAnEngineOfItsOwnSeesMembersComeAndGoAndIsNone(RedisNodes nodes) throws Exception {
+    void aConsumerSeesMembersWithoutJoining(RedisNodes nodes) throws Exception {
         a.start();
         try (DefaultCamelContext observer = new DefaultCamelContext()) {
             RedlockComponent component = new RedlockComponent();

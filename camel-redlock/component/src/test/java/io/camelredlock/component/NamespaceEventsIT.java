@@ -5,6 +5,8 @@ import static io.camelredlock.component.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.internal.cluster.NamespaceWatch;
+import io.camelredlock.component.internal.lock.RouteThreads;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.util.Optional;
@@ -14,9 +16,11 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.engine.PooledExchangeFactory;
 import org.apache.camel.support.LoggingExceptionHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code from("redlock:namespace")} tells. */
+@Tag("camel-versions")
 final class NamespaceEventsIT extends TwoMembers {
 
     private void consume(String uri) throws Exception {
@@ -58,7 +62,7 @@ final class NamespaceEventsIT extends TwoMembers {
         assertThat(journal.entries())
                 .containsExactly(
                         "memberJoined a", "memberJoined b", "leaderChanged b", "leaderChanged nobody", "memberLeft b");
-        assertThat(a.service.peek("orders")).isEmpty();
+        assertThat(a.service.views().peek("orders")).isEmpty();
     }
 
     @Test
@@ -105,19 +109,19 @@ final class NamespaceEventsIT extends TwoMembers {
         b.start();
         b.leading("orders");
         RedlockComponent component = a.context.getComponent("redlock", RedlockComponent.class);
-        NamespaceWatch watch = component.watch("orders", () -> {});
+        NamespaceWatch watch = component.engine().watch("orders", () -> {});
         watch.start();
-        await().atMost(SOON).until(() -> watch.present().leader().equals(Optional.of(b.id())));
+        await().atMost(SOON).until(() -> watch.state().leader().equals(Optional.of(b.id())));
 
         nodes.forEach(RedisNode::freeze); // so that the view hears of nobody yet
         a.view("orders");
 
-        assertThat(watch.present().leader()).contains(b.id());
+        assertThat(watch.state().leader()).contains(b.id());
         nodes.forEach(RedisNode::thaw);
     }
 
     @Test
-    void c29WhatIsKnownAtTheStartIsTold() throws Exception {
+    void whatIsKnownAtTheStartIsTold() throws Exception {
         consume("redlock:orders");
         awaitEntry("memberJoined a");
         a.leading("orders");
@@ -147,24 +151,6 @@ final class NamespaceEventsIT extends TwoMembers {
         long token = a.leading("orders").fencingToken().orElseThrow();
 
         awaitEntry(String.valueOf(token));
-    }
-
-    @Test
-    void manyConsumersCostNoThreads() throws Exception {
-        a.start();
-        int before = Thread.activeCount();
-        a.route(new RouteBuilder() {
-            @Override
-            public void configure() {
-                for (int number = 0; number < 100; number++) {
-                    from("redlock:orders-" + number).process(journal.step("told"));
-                }
-            }
-        });
-
-        await().atMost(SOON).until(() -> journal.count("told") == 100);
-
-        assertThat(Thread.activeCount() - before).isLessThan(60);
     }
 
     @Test

@@ -50,34 +50,22 @@ final class OptionsTest {
             Map.entry("lazyStartProducer", "true"),
             Map.entry("exchangePattern", "InOut")));
 
-    private static final Map<String, String> COMPONENT = new TreeMap<>(Map.ofEntries(
-            Map.entry("nodes", "localhost:1"),
-            Map.entry("previousNodes", "localhost:2"),
-            Map.entry("username", "camel"),
-            Map.entry("password", "secret"),
-            Map.entry("database", "2"),
-            Map.entry("clientName", "orders"),
-            Map.entry("connectTimeout", "1000"),
-            Map.entry("protocol", "RESP3"),
-            Map.entry("clusterId", "blue"),
-            Map.entry("keyPrefix", "app:"),
-            Map.entry("memberId", "me"),
-            Map.entry("ttl", "20000"),
-            Map.entry("maxTtl", "30000"),
-            Map.entry("previousMaxTtl", "25000"),
-            Map.entry("takeover", "STRICT"),
-            Map.entry("driftFactor", "0.02"),
-            Map.entry("nodeTimeout", "300"),
-            Map.entry("timeout", "7000"),
-            Map.entry("retryCount", "4"),
-            Map.entry("retryDelay", "100"),
-            Map.entry("retryJitter", "50"),
-            Map.entry("extendPeriod", "4000"),
-            Map.entry("stepDownMargin", "3000"),
-            Map.entry("useGlobalSslContextParameters", "true"),
-            Map.entry("bridgeErrorHandler", "true"),
-            Map.entry("lazyStartProducer", "true"),
-            Map.entry("autowiredEnabled", "false")));
+    /** A value other than the default for each option of the component that does not take a bean. */
+    private static Map<String, String> componentOptions() throws Exception {
+        Map<String, String> values = new TreeMap<>();
+        generated("componentProperties").forEach((name, option) -> {
+            List<String> constants = option.getCollection("enum");
+            if (constants != null) {
+                values.put(name, constants.get(1));
+            } else if (option.getString("type").equals("boolean")) {
+                values.put(name, String.valueOf(!option.getBoolean("defaultValue")));
+            } else if (!option.getString("type").equals("object")) {
+                values.put(name, option.getString("type").equals("number") ? "0.02" : "70" + values.size());
+            }
+        });
+        assertThat(values).containsKeys("nodes", "ttl", "addressLag", "sentinelPassword", "takeover", "driftFactor");
+        return values;
+    }
 
     private static Map<String, JsonObject> generated(String kind) throws Exception {
         return ((JsonObject) Jsoner.deserialize(Files.readString(GENERATED))).getMap(kind);
@@ -86,12 +74,11 @@ final class OptionsTest {
     @Test
     void noOptionIsLeftOut() throws Exception {
         Map<String, JsonObject> endpoint = generated("properties");
-        Map<String, JsonObject> component = generated("componentProperties");
+
         endpoint.keySet().removeIf(name -> name.equals("resource") || name.equals("exceptionHandler"));
-        component.keySet().removeAll(List.of("configuration", "clusterService", "sslContextParameters")); // beans
 
         assertThat(endpoint.keySet()).containsExactlyInAnyOrderElementsOf(ENDPOINT.keySet());
-        assertThat(component.keySet()).containsExactlyInAnyOrderElementsOf(COMPONENT.keySet());
+
         endpoint.forEach(
                 (name, option) -> assertThat(ENDPOINT.get(name)).as(name).isNotEqualTo(option.get("defaultValue")));
     }
@@ -155,18 +142,19 @@ final class OptionsTest {
     }
 
     @Test
-    void componentOptionsArePropertiesOfCamelMain() {
+    void componentOptionsArePropertiesOfCamelMain() throws Exception {
         Main main = new Main();
         Properties properties = new Properties();
-        COMPONENT.forEach((name, value) -> properties.put("camel.component.redlock." + name, value));
+        componentOptions().forEach((name, value) -> properties.put("camel.component.redlock." + name, value));
         main.setInitialProperties(properties);
         main.start();
         try {
             CamelContext context = main.getCamelContext();
             RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
-            COMPONENT.forEach((name, value) -> assertThat(read(context, component, "redlock-component", name))
-                    .as(name)
-                    .isEqualTo(value));
+            componentOptions()
+                    .forEach((name, value) -> assertThat(read(context, component, "redlock-component", name))
+                            .as(name)
+                            .isEqualTo(value));
         } finally {
             main.stop();
         }

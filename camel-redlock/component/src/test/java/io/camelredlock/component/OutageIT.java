@@ -13,7 +13,6 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,9 +25,9 @@ final class OutageIT {
     private final Journal journal = new Journal();
 
     @Test
-    void c35AContextStartsWithoutAnyNodeAndLeadsWhenTheyCome(RedisNodes nodes) throws Exception {
+    void aContextStartsWithoutAnyNodeAndLeadsWhenTheyCome(RedisNodes nodes) throws Exception {
         nodes.forEach(RedisNode::kill);
-        try (TestMember a = TestMember.of(nodes, "a").route(ticking("a"))) {
+        try (TestMember a = TestMember.of(nodes, "a").route(TestRoutes.master("orders", "work", journal.step("a")))) {
             CompletableFuture<Void> start = CompletableFuture.runAsync(() -> start(a));
             await().atMost(SOON).until(start::isDone);
             start.join();
@@ -43,7 +42,7 @@ final class OutageIT {
     }
 
     @Test
-    void c35AContextStartsWhileAllNodesAreFrozenAndLeadsWhenTheyGoOn(RedisNodes nodes) throws Exception {
+    void startsOnFrozenNodesAndLeadsLater(RedisNodes nodes) throws Exception {
         nodes.forEach(RedisNode::freeze);
         try (TestMember a = TestMember.started(nodes, "a")) {
             RedlockClusterView view = a.view("orders");
@@ -58,7 +57,7 @@ final class OutageIT {
     }
 
     @Test
-    void c17AStopIsBoundedAndFreesTheOtherNodesThoughOneIsFrozen(RedisNodes nodes) throws Exception {
+    void aStopIsBoundedAndFreesTheOtherNodesThoughOneIsFrozen(RedisNodes nodes) throws Exception {
         try (TestMember a = patient(nodes.addresses())) {
             RedlockClusterView view = a.leading("orders");
             nodes.get(0).freeze();
@@ -74,7 +73,7 @@ final class OutageIT {
     }
 
     @Test
-    void c42AStopReturnsWhenTheNodesHaveHeardOfItHoweverFarTheyAre(RedisNodes nodes) throws Exception {
+    void aStopReturnsWhenTheNodesHaveHeardOfItHoweverFarTheyAre(RedisNodes nodes) throws Exception {
         NodeLinks links = nodes.links();
         links.delay(Duration.ofMillis(30));
         try (TestMember a = patient(links.addresses())) {
@@ -85,11 +84,10 @@ final class OutageIT {
     }
 
     @Test
-    void c55AMemberThatRestartsUnderItsNameWithinTheTtlLeadsWithAnEventAndNeverSilently(RedisNodes nodes)
-            throws Exception {
+    void aRestartedMemberInheritsNoLeadership(RedisNodes nodes) throws Exception {
         try (TestMember first = TestMember.started(nodes, "a");
                 TestMember again = TestMember.started(nodes, "a")) {
-            first.leading("orders").abandon(); // its keys stay, as after a crash
+            first.leading("orders").election().abandon(); // its keys stay, as after a crash
             RedlockClusterView view = again.view("orders");
             view.addEventListener(journal.leadership());
             assertThat(view.getLocalMember().isLeader()).isFalse();
@@ -101,7 +99,7 @@ final class OutageIT {
     }
 
     @Test
-    void c56LeadershipWhoseKeysAnOperatorDeletedIsLostAndNotCreatedAgain(RedisNodes nodes) throws Exception {
+    void deletedKeysEndTheTerm(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a")) {
             RedlockClusterView view = a.leading("orders");
             long token = view.fencingToken().orElseThrow();
@@ -117,7 +115,7 @@ final class OutageIT {
     }
 
     @Test
-    void c45LossIsToldBeforeTheKeysCanExpireThoughNoNodeAnswers(RedisNodes nodes) throws Exception {
+    void lossIsToldBeforeTheKeysCanExpireThoughNoNodeAnswers(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a")) {
             RedlockClusterView view = a.leading("orders");
             nodes.forEach(RedisNode::freeze);
@@ -137,15 +135,6 @@ final class OutageIT {
         TestMember member = TestMember.of(nodes, "a");
         member.service.setNodeTimeout(TTL.dividedBy(4).toMillis());
         return member.start();
-    }
-
-    private RouteBuilder ticking(String who) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() {
-                from("master:orders:timer:work?delay=0&period=20").process(journal.step(who));
-            }
-        };
     }
 
     private static void start(TestMember member) {

@@ -15,17 +15,21 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Twelve namespaces that Camel's rebalancing service spreads over the members. */
+@ResourceLock("child JVMs")
+@Tag("camel-versions")
 final class RebalancingIT {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
     @Test
-    void theNamespacesAreSpreadEvenlyAndAnewWhenAMemberDiesAndReturns(RedisNodes nodes) throws Exception {
+    void rebalancesWhenAMemberDiesAndReturns(RedisNodes nodes) throws Exception {
         try (RebalancedMember a = RebalancedMember.start(TestMember.of(nodes, "a"));
                 RebalancedMember b = RebalancedMember.start(TestMember.of(nodes, "b"))) {
             assertSpreadWithAThirdThatDies(nodes, a, b);
@@ -64,14 +68,13 @@ final class RebalancingIT {
     }
 
     private static long members(RebalancedMember seenBy) {
-        return seenBy.member.service.members().size();
+        return seenBy.member.service.views().member().members().size();
     }
 
     /** How many namespaces each member leads, as one of them knows. */
     private static Map<String, Long> shares(RebalancedMember seenBy) {
         return RebalancedMember.NAMESPACES.stream()
-                .map(namespace -> TestMember.leaderOf(
-                        seenBy.member.service.peek(namespace).orElseThrow()))
+                .map(namespace -> TestMember.leaderOf(seenBy.member.peek(namespace)))
                 .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
     }
 }

@@ -4,6 +4,8 @@ package io.camelredlock.component;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.EngineOptions;
 import java.util.List;
 import java.util.Map;
 import org.apache.camel.Exchange;
@@ -12,6 +14,7 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.support.jsse.SSLContextParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -19,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which engine a component works with, and what it refuses without asking anybody: there are no nodes here. */
+@Tag("camel-versions")
 final class RedlockComponentTest {
 
     private static final String NOBODY = "localhost:1";
@@ -44,10 +48,10 @@ final class RedlockComponentTest {
         context.addService(service);
         context.start();
 
-        assertThat(component.engine()).isSameAs(service.engine());
+        assertThat(component.engine().get()).isSameAs(service.views().member().engine());
         component.stop();
 
-        assertThat(service.engine().timers().isShutdown())
+        assertThat(service.views().member().engine().timers().isShutdown())
                 .as("not the component's to close")
                 .isFalse();
     }
@@ -57,7 +61,7 @@ final class RedlockComponentTest {
         context.getRegistry().bind("cluster", service);
         context.start();
 
-        assertThat(component.engine()).isSameAs(service.engine());
+        assertThat(component.engine().get()).isSameAs(service.views().member().engine());
         assertThat(context.hasService(RedlockClusterService.class)).isSameAs(service);
     }
 
@@ -69,24 +73,24 @@ final class RedlockComponentTest {
         context.addService(second);
         context.start();
 
-        assertThatThrownBy(component::engine).hasMessageContaining("set clusterService");
+        assertThatThrownBy(component.engine()::get).hasMessageContaining("set clusterService");
         component.setClusterService(second);
 
-        assertThat(component.engine()).isSameAs(second.engine());
+        assertThat(component.engine().get()).isSameAs(second.views().member().engine());
     }
 
     @Test
     void anEngineOfItsOwnIsClosedWithTheComponent() throws Exception {
         component.getConfiguration().setNodes(NOBODY);
         context.start();
-        ClusterEngine own = component.engine();
+        CamelEngine own = component.engine().get();
 
         component.stop();
         assertThat(own.timers().isShutdown()).isTrue();
         component.start();
 
-        assertThat(component.engine()).isNotSameAs(own);
-        assertThat(component.engine().timers().isShutdown()).isFalse();
+        assertThat(component.engine().get()).isNotSameAs(own);
+        assertThat(component.engine().get().timers().isShutdown()).isFalse();
     }
 
     @Test
@@ -95,12 +99,12 @@ final class RedlockComponentTest {
         component.getConfiguration().setNodes("localhost:2");
         context.start();
 
-        assertThatThrownBy(component::engine)
+        assertThatThrownBy(component.engine()::get)
                 .hasMessageContaining("localhost:2")
                 .hasMessageContaining(NOBODY);
         component.getConfiguration().setNodes(NOBODY);
 
-        assertThat(component.engine()).isSameAs(service.engine());
+        assertThat(component.engine().get()).isSameAs(service.views().member().engine());
     }
 
     @Test
@@ -110,19 +114,20 @@ final class RedlockComponentTest {
         component.getConfiguration().setNodes("redis://localhost:2, LOCALHOST:1");
         context.start();
 
-        assertThat(component.engine()).isSameAs(service.engine());
+        assertThat(component.engine().get()).isSameAs(service.views().member().engine());
     }
 
     @Test
-    void otherOptionsThanThoseOfTheClusterServiceAreRefusedAndNamedWithoutSecrets() throws Exception {
+    void namesConflictingOptionsWithoutSecrets() throws Exception {
         service.setPassword("theirs");
         context.addService(service);
         component.getConfiguration().setKeyPrefix("app:");
         component.getConfiguration().setTtl(5_000);
         component.getConfiguration().setPassword("mine");
+        component.getConfiguration().setSentinelPassword("mine");
         context.start();
 
-        assertThatThrownBy(component::engine)
+        assertThatThrownBy(component.engine()::get)
                 .hasMessageContaining("keyPrefix 'app:' where the service has 'redlock:'")
                 .hasMessageContaining("ttl '5000' where the service has '10000'")
                 .hasMessageContaining("another password")
@@ -136,27 +141,38 @@ final class RedlockComponentTest {
         component.getConfiguration().setKeyPrefix("app:");
         context.start();
 
-        assertThat(component.engine()).isSameAs(service.engine());
+        assertThat(component.engine().get()).isSameAs(service.views().member().engine());
     }
 
     @Test
     void noNodesAtAllAreNamedAsWhatIsMissing() {
         context.start();
 
-        assertThatThrownBy(component::engine).hasMessageContaining("nodes is not set");
+        assertThatThrownBy(component.engine()::get).hasMessageContaining("nodes is not set");
     }
 
     @Test
-    void theTlsSettingsOfTheContextAreUsedOnRequestAndIfThereAreNoOthers() {
-        SSLContextParameters global = new SSLContextParameters();
-        SSLContextParameters own = new SSLContextParameters();
-        context.setSSLContextParameters(global);
+    void usesGlobalTlsOnRequestUnlessItHasItsOwn() {
+        component.getConfiguration().setNodes(NOBODY);
+        context.setSSLContextParameters(unusableTls("global"));
+        assertThat(options().connection().sslSocketFactory()).isNull();
 
-        assertThat(component.tls()).isNull();
         component.setUseGlobalSslContextParameters(true);
-        assertThat(component.tls()).isSameAs(global);
-        component.getConfiguration().setSslContextParameters(own);
-        assertThat(component.tls()).isSameAs(own);
+        assertThatThrownBy(this::options).hasMessageContainingAll("sslContextParameters", "global");
+
+        component.getConfiguration().setSslContextParameters(unusableTls("own"));
+        assertThatThrownBy(this::options).hasMessageContaining("own");
+    }
+
+    private EngineOptions options() {
+        return EngineOptions.of(component.getConfiguration(), component);
+    }
+
+    /** The error names the protocol, which shows whose settings were used. */
+    private static SSLContextParameters unusableTls(String protocol) {
+        SSLContextParameters tls = new SSLContextParameters();
+        tls.setSecureSocketProtocol(protocol);
+        return tls;
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -192,11 +208,11 @@ final class RedlockComponentTest {
                 bad(RedlockConstants.OVERRIDE_RESOURCE, List.of(), "no name"),
                 bad(RedlockConstants.OVERRIDE_RESOURCE, List.of("a", ""), "blank name"),
                 bad(RedlockConstants.OVERRIDE_RESOURCE, "é".repeat(513), "1026 bytes"),
-                bad(RedlockConstants.OVERRIDE_TTL, "soon", "'soon' is no duration"),
+                bad(RedlockConstants.OVERRIDE_TTL, "soon", "'soon' is not a duration"),
                 bad(RedlockConstants.OVERRIDE_TTL, -5, "ttl"),
                 bad(RedlockConstants.OVERRIDE_TIMEOUT, "-5", "timeout"),
-                bad(RedlockConstants.OVERRIDE_EXTEND_BY, "soon", "'soon' is no duration"),
-                bad(RedlockConstants.OVERRIDE_HANDOVER_TTL, "soon", "'soon' is no duration"),
+                bad(RedlockConstants.OVERRIDE_EXTEND_BY, "soon", "'soon' is not a duration"),
+                bad(RedlockConstants.OVERRIDE_HANDOVER_TTL, "soon", "'soon' is not a duration"),
                 bad(RedlockConstants.OVERRIDE_TTL, "1h", "maxTtl"));
     }
 

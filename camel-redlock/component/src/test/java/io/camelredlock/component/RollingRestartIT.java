@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * Members in JVMs of their own are asked to end (SIGTERM) and replaced, one after the other, each with work in flight. Once, or as
  * often as {@code -Dredlock.restarts=20} says.
  */
+@ResourceLock("child JVMs")
 final class RollingRestartIT {
 
     private static final Logger LOG = LoggerFactory.getLogger(RollingRestartIT.class);
@@ -51,7 +53,7 @@ final class RollingRestartIT {
     }
 
     @Test
-    void c33_c42ARollingRestartOverlapsNothingAndLosesNothingAndHandsOverAtOnce(RedisNodes nodes) {
+    void aRollingRestartOverlapsAndLosesNothing(RedisNodes nodes) {
         start(nodes, Duration.ZERO, "a0", "b0", "c0");
         for (int run = 1; run <= RUNS; run++) {
             List<String> old = new ArrayList<>(members.keySet());
@@ -68,7 +70,7 @@ final class RollingRestartIT {
     }
 
     @Test
-    void c33TheNextLeaderDoesNotWaitForAComponentThatTakesItsTimeToStop(RedisNodes nodes) {
+    void theNextLeaderDoesNotWaitForSlowComponents(RedisNodes nodes) {
         Duration stopTime = Duration.ofSeconds(5);
         start(nodes, stopTime, "a0", "b0");
         for (int run = 1; run <= RUNS; run++) {

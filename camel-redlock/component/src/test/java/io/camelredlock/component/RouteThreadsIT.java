@@ -6,33 +6,22 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.apache.camel.AsyncProducer;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** On which threads routes wait and go on. */
-final class RouteThreadsIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private final CountDownLatch workMayEnd = new CountDownLatch(1);
-    private LockContext locks;
+final class RouteThreadsIT extends OneLockContext {
 
     @BeforeEach
-    void startRoutes(RedisNodes nodes) throws Exception {
-        locks = new LockContext(nodes);
+    void startRoutes() throws Exception {
         locks.start(new RouteBuilder() {
             @Override
             public void configure() {
@@ -64,12 +53,6 @@ final class RouteThreadsIT {
                 locks.journal.write(Thread.currentThread().getName());
             }
         });
-    }
-
-    @AfterEach
-    void stop() {
-        workMayEnd.countDown();
-        locks.close();
     }
 
     private CompletableFuture<Exchange> send(String uri, int id) {
@@ -148,7 +131,7 @@ final class RouteThreadsIT {
     }
 
     @Test
-    void routesThatAllWaitForAnotherRouteThatLocksDoNotWaitForEver() {
+    void nestedRoutesDoNotDeadlock() {
         List<CompletableFuture<Exchange>> sent = IntStream.range(0, 100)
                 .mapToObj(id -> send("direct:calling", id))
                 .toList();

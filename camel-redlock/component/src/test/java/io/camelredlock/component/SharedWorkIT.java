@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
@@ -17,45 +15,22 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.support.builder.ExpressionBuilder;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What parts of an exchange, and other copies that it waits for, may lock. */
-final class SharedWorkIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
-
-    private LockContext locks;
-
-    @BeforeEach
-    void createContext(RedisNodes nodes) {
-        locks = new LockContext(nodes);
-    }
-
-    @AfterEach
-    void stop() {
-        locks.close();
-    }
+final class SharedWorkIT extends OneLockContext {
 
     private Exchange send(String body, Consumer<RouteBuilder> route) throws Exception {
-        locks.start(new RouteBuilder() {
-            @Override
-            public void configure() {
-                route.accept(this);
-            }
-        });
+        startRoutes(route);
         return locks.template()
                 .request("direct:start", exchange -> exchange.getMessage().setBody(body));
     }
 
     @Test
-    void partsThatRunSideBySideKeepEachOtherOutThoughTheyShareTheLockOfTheWhole() throws Exception {
+    void parallelPartsExcludeEachOther() throws Exception {
         CyclicBarrier both = new CyclicBarrier(2);
         Exchange done = send(
                 "a,a",
@@ -200,10 +175,6 @@ final class SharedWorkIT {
                                 .dynamicRouter(ExpressionBuilder.exchangeExpression(
                                         exchange -> once.hasNext() ? once.next() : null))
                                 .to("direct:next")));
-    }
-
-    private static Arguments row(String name, Consumer<RouteBuilder> route) {
-        return Arguments.of(name, route);
     }
 
     @ParameterizedTest(name = "{0}")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.internal.cluster.NamespaceElection;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -13,7 +14,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.camel.ServiceStatus;
 import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +56,7 @@ final class SlowContextIT extends TwoMembers {
         b.route(route("master", "b")).start();
 
         await().atMost(SOON).until(() -> journal.has("b"));
-        RedlockClusterView starting = a.service.peek("orders").orElseThrow();
+        RedlockClusterView starting = a.peek("orders");
 
         await().atMost(SOON).until(() -> TestMember.leaderOf(starting).equals(b.id()));
     }
@@ -75,12 +75,12 @@ final class SlowContextIT extends TwoMembers {
 
         await().during(SLOW)
                 .atMost(SLOW.plus(SOON))
-                .until(() -> a.service.peek("orders").stream().noneMatch(RedlockClusterView::isLeading));
+                .until(() -> a.service.views().peek("orders").stream().noneMatch(NamespaceElection::isLeading));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"master", "policy"})
-    void aSuspendedContextGivesItsLeadershipAwayAndWorksAgainAfterItsResumption(String kind) throws Exception {
+    void aSuspendedContextResignsUntilResumed(String kind) throws Exception {
         a.route(route(kind, "a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(route(kind, "b")).start();
@@ -142,17 +142,6 @@ final class SlowContextIT extends TwoMembers {
     }
 
     private RouteBuilder route(String kind, String who) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() throws Exception {
-                if (kind.equals("master")) {
-                    from("master:orders:timer:work?delay=0&period=20").process(journal.step(who));
-                } else {
-                    from("timer:work?delay=0&period=20")
-                            .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
-                            .process(journal.step(who));
-                }
-            }
-        };
+        return kind.equals("master") ? ticking(who) : underPolicy(who);
     }
 }

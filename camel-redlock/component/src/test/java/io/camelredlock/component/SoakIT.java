@@ -20,12 +20,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Many exchanges over few keys in three JVMs: some fail, some outstay their lock, and one JVM is killed with all it does and another
  * one takes its place. {@code -Dredlock.long=true} runs ten thousand exchanges over two hundred keys. Says how many of
  * them failed, lost their lock or got none.
  */
+@ResourceLock("child JVMs")
 final class SoakIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");

@@ -11,13 +11,15 @@ import java.util.concurrent.TimeUnit;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.util.StopWatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a stopping context gives away, and when, if it leads several namespaces. */
+@Tag("camel-versions")
 final class StoppingContextIT extends TwoMembers {
 
     @Test
-    void c33ANamespaceIsGivenAwayWhenItsOwnWorkEndedThoughThatOfAnotherGoesOn() throws Exception {
+    void eachNamespaceDrainsSeparately() throws Exception {
         a.route(timer("orders", journal.workUntil(workMayEnd, "a")))
                 .route(timer("bills", journal.step("a bills")))
                 .start();
@@ -37,7 +39,7 @@ final class StoppingContextIT extends TwoMembers {
     }
 
     @Test
-    void c42ExchangesInFlightGoOnToTheEndOfTheirRoute() throws Exception {
+    void exchangesInFlightGoOnToTheEndOfTheirRoute() throws Exception {
         a.route(new RouteBuilder() {
                     @Override
                     public void configure() {
@@ -58,7 +60,7 @@ final class StoppingContextIT extends TwoMembers {
     }
 
     @Test
-    void workThatDoesNotEndHoldsUpTheStopForOneShutdownTimeoutNotForTwo() throws Exception {
+    void aStopTakesOneShutdownTimeout() throws Exception {
         a.context.getShutdownStrategy().setTimeout(8);
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
@@ -74,12 +76,6 @@ final class StoppingContextIT extends TwoMembers {
     }
 
     private static RouteBuilder timer(String namespace, Processor step) {
-        return new RouteBuilder() {
-            @Override
-            public void configure() {
-                from("master:" + namespace + ":timer:" + namespace + "?delay=0&period=20")
-                        .process(step);
-            }
-        };
+        return TestRoutes.master(namespace, namespace, step);
     }
 }

@@ -65,6 +65,12 @@ final class TestMember implements AutoCloseable {
         return (RedlockClusterView) service.getView(namespace);
     }
 
+    /** Returns an existing view without joining its election. */
+    RedlockClusterView peek(String namespace) {
+        return (RedlockClusterView)
+                service.views().peek(namespace).orElseThrow().view();
+    }
+
     /** Waits until this member leads, and gives its view. */
     RedlockClusterView leading(String namespace) throws Exception {
         RedlockClusterView view = view(namespace);
@@ -82,7 +88,7 @@ final class TestMember implements AutoCloseable {
     }
 
     String id() {
-        return service.memberId();
+        return service.views().member().id();
     }
 
     @Override

@@ -5,36 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An exchange that locks through two components, whose locks have nothing to do with each other. */
-final class TwoComponentsIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
+final class TwoComponentsIT extends OneLockContext {
 
     private final RedlockComponent second = new RedlockComponent();
-    private LockContext locks;
 
     @BeforeEach
     void addSecondComponent(RedisNodes nodes) {
-        locks = new LockContext(nodes);
         RedlockConfiguration configuration = second.getConfiguration();
         configuration.setNodes(nodes.addresses());
         configuration.setKeyPrefix("second:");
         configuration.setTtl(LockContext.TTL.toMillis());
         configuration.setDriftFactor(LockContext.DRIFT_FACTOR);
         locks.context.addComponent("locks", second);
-    }
-
-    @AfterEach
-    void stop() {
-        locks.close();
     }
 
     @Test

@@ -58,7 +58,7 @@ final class WorkingJvm {
                 print("gains", namespace);
             }
         };
-        member.service.peek(namespace).orElseThrow().addEventListener(listener);
+        member.peek(namespace).addEventListener(listener);
     }
 
     private void print(String what, Exchange exchange) {

@@ -2,12 +2,12 @@
 package io.camelredlock.springboot;
 
 import io.camelredlock.component.RedlockClusterService;
-import java.time.Duration;
-import java.util.function.Consumer;
+import io.camelredlock.component.RedlockClusterServiceConfigurer;
+import java.util.Map;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.spring.boot.cluster.ClusteredRouteControllerAutoConfiguration;
-import org.apache.camel.support.jsse.SSLContextParameters;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
@@ -25,8 +25,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Makes a cluster service when {@code camel.cluster.redlock.nodes} names nodes and the application has no such service of its
- * own. With {@code camel.cluster.redlock.enabled=true} and no nodes, it uses the Redis server of {@code spring.data.redis}. Camel adds it to its context, starts it and ends it.
+ * Creates a cluster service if {@code camel.cluster.redlock.nodes} is set and the application defines none. With
+ * {@code camel.cluster.redlock.enabled=true} and no nodes, the service uses {@code spring.data.redis}. Camel starts and
+ * stops it.
  */
 @AutoConfiguration(before = {CamelAutoConfiguration.class, ClusteredRouteControllerAutoConfiguration.class})
 @ConditionalOnClass(CamelAutoConfiguration.class)
@@ -35,77 +36,35 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @EnableConfigurationProperties(RedlockClusterProperties.class)
 final class RedlockClusterServiceAutoConfiguration {
 
-    @Bean(destroyMethod = "") // its context ends it, when the routes have drained
+    @Bean(destroyMethod = "") // Camel stops the service after the routes have drained
     @ConditionalOnMissingBean
     RedlockClusterService redlockClusterService(
             RedlockClusterProperties properties, BeanFactory beans, Environment environment) {
         RedlockClusterService service = new RedlockClusterService();
-        if (properties.nodes().isEmpty()) {
+        Map<String, String> options =
+                SpringOptions.read(environment, RedlockClusterProperties.PREFIX, RedlockClusterService.class);
+        options.remove("nodes", "");
+        if (!options.containsKey("nodes")) {
             SpringDataRedis.of(environment).applyTo(service, beans.getBeanProvider(SslBundles.class));
-        } else {
-            service.setNodes(String.join(",", properties.nodes()));
         }
-        set(properties.id(), service::setId);
-        set(properties.order(), service::setOrder);
-        set(properties.attributes(), service::setAttributes);
-        set(
-                properties.sslContextParameters(),
-                reference ->
-                        service.setSslContextParameters(beans.getBean(nameIn(reference), SSLContextParameters.class)));
-        nodes(properties, service);
-        durations(properties, service);
+        service.setAttributes(properties.attributes());
+        // Spring creates the Camel context after this bean, so the configurer cannot look up references.
+        RedlockClusterServiceConfigurer configurer = new RedlockClusterServiceConfigurer();
+        options.forEach((name, text) -> {
+            Object value = resolve(text, configurer.getOptionType(name, false), beans);
+            configurer.configure(null, service, name, value, false);
+        });
         return service;
     }
 
-    /** Of a reference to a bean, as Camel writes them: {@code #name} or {@code #bean:name}. */
-    private static String nameIn(String reference) {
-        return reference.replaceFirst("^#(bean:)?", "");
+    /** Looks up the value of an option that takes a bean: {@code name}, {@code #name} or {@code #bean:name}. */
+    private static Object resolve(String text, @Nullable Class<?> type, BeanFactory beans) {
+        return type == null || BeanUtils.isSimpleValueType(type)
+                ? text
+                : beans.getBean(text.strip().replaceFirst("^#(bean:)?", ""), type);
     }
 
-    private static void nodes(RedlockClusterProperties properties, RedlockClusterService service) {
-        set(properties.previousNodes(), list -> service.setPreviousNodes(String.join(",", list)));
-        set(properties.username(), service::setUsername);
-        set(properties.password(), service::setPassword);
-        set(properties.database(), service::setDatabase);
-        set(properties.clientName(), service::setClientName);
-        set(properties.protocol(), service::setProtocol);
-        set(properties.clusterId(), service::setClusterId);
-        set(properties.keyPrefix(), service::setKeyPrefix);
-        set(properties.memberId(), service::setMemberId);
-        set(properties.takeover(), service::setTakeover);
-        set(properties.driftFactor(), service::setDriftFactor);
-        set(properties.retryCount(), service::setRetryCount);
-        setMillis(properties.resignWhenIdle(), service::setResignWhenIdle);
-        set(properties.healthCheckMode(), service::setHealthCheckMode);
-    }
-
-    private static void durations(RedlockClusterProperties properties, RedlockClusterService service) {
-        setMillis(properties.connectTimeout(), service::setConnectTimeout);
-        setMillis(properties.ttl(), service::setTtl);
-        setMillis(properties.maxTtl(), service::setMaxTtl);
-        setMillis(properties.previousMaxTtl(), service::setPreviousMaxTtl);
-        setMillis(properties.nodeTimeout(), service::setNodeTimeout);
-        setMillis(properties.timeout(), service::setTimeout);
-        setMillis(properties.retryDelay(), service::setRetryDelay);
-        setMillis(properties.retryJitter(), service::setRetryJitter);
-        setMillis(properties.extendPeriod(), service::setExtendPeriod);
-        setMillis(properties.stepDownMargin(), service::setStepDownMargin);
-    }
-
-    /** Without Spring Boot's PropertyMapper: Spring Boot 3 and 4 have no method in common that skips what is not set. */
-    private static <T> void set(@Nullable T value, Consumer<T> setter) {
-        if (value != null) {
-            setter.accept(value);
-        }
-    }
-
-    private static void setMillis(@Nullable Duration value, Consumer<Long> setter) {
-        if (value != null) {
-            setter.accept(value.toMillis());
-        }
-    }
-
-    /** Whether there are nodes: named as one value or as a list, or the server of Spring Data if the application asks for that. */
+    /** Matches if nodes are set, as one value or as a list, or if the application opts for those of Spring Data. */
     static final class OnNodes extends OnPropertyListCondition {
 
         OnNodes() {

@@ -2,6 +2,8 @@
 package io.camelredlock.springboot;
 
 import io.camelredlock.component.RedlockComponent;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ComponentCustomizer;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
@@ -12,24 +14,28 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
-/** Gives {@code camel.component.redlock.*} to the component, when Camel makes it or finds it among the beans. */
+/** Applies {@code camel.component.redlock.*} to the component. */
 @AutoConfiguration(before = CamelAutoConfiguration.class)
 @ConditionalOnClass(CamelAutoConfiguration.class)
 @ConditionalOnProperty(prefix = "camel.component.redlock", name = "enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RedlockComponentProperties.class)
 final class RedlockComponentAutoConfiguration {
 
-    /** The context comes late: it is made after its customizers. Camel 4.14 does not find the configurer by itself. */
+    /**
+     * Spring creates the context after its customizers, hence the provider. Camel 4.14 needs the configurer passed in.
+     */
     @Bean
-    ComponentCustomizer redlockComponentCustomizer(
-            RedlockComponentProperties properties, ObjectProvider<CamelContext> context) {
+    ComponentCustomizer redlockComponentCustomizer(Environment environment, ObjectProvider<CamelContext> context) {
+        Map<String, String> options =
+                SpringOptions.read(environment, RedlockComponentProperties.PREFIX, RedlockComponent.class);
         return ComponentCustomizer.forType(
                 RedlockComponent.class,
                 component -> PropertyBindingSupport.build()
                         .withConfigurer(component.getComponentPropertyConfigurer())
                         .withMandatory(true)
                         .withRemoveParameters(false)
-                        .bind(context.getObject(), component, properties.options()));
+                        .bind(context.getObject(), component, new LinkedHashMap<>(options)));
     }
 }

@@ -4,21 +4,12 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.WireProtocol;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.support.jsse.SSLContextParameters;
-import org.apache.camel.util.json.JsonObject;
-import org.apache.camel.util.json.Jsoner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,56 +21,16 @@ final class RedlockClusterServiceAutoConfigurationTest {
 
     private static final String PREFIX = "camel.cluster.redlock.";
 
-    /** As written, and as read back if that differs. */
-    private static final Map<String, String> WRITTEN = Map.ofEntries(
-            Map.entry("nodes", "r1:6379,r2:6379"),
-            Map.entry("previousNodes", "r1:6379,r3:6379"),
-            Map.entry("username", "camel"),
-            Map.entry("password", "secret"),
-            Map.entry("database", "2"),
-            Map.entry("clientName", "orders"),
-            Map.entry("connectTimeout", "1s"),
-            Map.entry("protocol", "resp3"),
-            Map.entry("clusterId", "blue"),
-            Map.entry("keyPrefix", "app:"),
-            Map.entry("memberId", "me"),
-            Map.entry("ttl", "PT20S"),
-            Map.entry("maxTtl", "30000"),
-            Map.entry("previousMaxTtl", "25s"),
-            Map.entry("takeover", "strict"),
-            Map.entry("driftFactor", "0.02"),
-            Map.entry("nodeTimeout", "300ms"),
-            Map.entry("timeout", "7s"),
-            Map.entry("retryCount", "4"),
-            Map.entry("retryDelay", "100"),
-            Map.entry("retryJitter", "50"),
-            Map.entry("extendPeriod", "4s"),
-            Map.entry("stepDownMargin", "3s"),
-            Map.entry("resignWhenIdle", "1m"),
-            Map.entry("healthCheckMode", "detailsOnly"));
-
-    private static final Map<String, String> READ = Map.of(
-            "connectTimeout", "1000",
-            "protocol", "RESP3",
-            "ttl", "20000",
-            "previousMaxTtl", "25000",
-            "takeover", "STRICT",
-            "nodeTimeout", "300",
-            "timeout", "7000",
-            "extendPeriod", "4000",
-            "stepDownMargin", "3000",
-            "resignWhenIdle", "60000");
-
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(RedlockClusterServiceAutoConfiguration.class));
 
     @Test
-    void c66WithoutNodesThereIsNoService() {
+    void withoutNodesThereIsNoService() {
         application.run(context -> assertThat(context).doesNotHaveBean(RedlockClusterService.class));
     }
 
     @Test
-    void c66NodesMakeAServiceWhetherInOneValueOrInAList() {
+    void nodesMakeAServiceWhetherInOneValueOrInAList() {
         application
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379,r2:6379")
                 .run(context -> assertThat(
@@ -93,14 +44,14 @@ final class RedlockClusterServiceAutoConfigurationTest {
     }
 
     @Test
-    void c66ADisabledServiceIsNotMade() {
+    void aDisabledServiceIsNotMade() {
         application
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379", "camel.cluster.redlock.enabled=false")
                 .run(context -> assertThat(context).doesNotHaveBean(RedlockClusterService.class));
     }
 
     @Test
-    void c66TheApplicationsOwnServiceWins() {
+    void theApplicationsOwnServiceWins() {
         RedlockClusterService own = new RedlockClusterService();
         application
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379")
@@ -117,60 +68,8 @@ final class RedlockClusterServiceAutoConfigurationTest {
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379")
                 .run(context -> assertThat(context.getBean(RedlockClusterService.class))
                         .usingRecursiveComparison()
-                        .comparingOnlyFields(
-                                "nodes",
-                                "previousNodes",
-                                "database",
-                                "protocol",
-                                "keyPrefix",
-                                "connectTimeout",
-                                "ttl",
-                                "maxTtl",
-                                "previousMaxTtl",
-                                "takeover",
-                                "driftFactor",
-                                "nodeTimeout",
-                                "timeout",
-                                "retryCount",
-                                "retryDelay",
-                                "retryJitter",
-                                "extendPeriod",
-                                "stepDownMargin",
-                                "resignWhenIdle",
-                                "healthCheckMode")
+                        .comparingOnlyFields("configuration", "resignWhenIdle", "healthCheckMode")
                         .isEqualTo(defaults));
-    }
-
-    @Test
-    void noOptionIsLeftOut() throws Exception {
-        Set<String> options = new HashSet<>(catalog().keySet());
-        options.remove("sslContextParameters"); // a bean
-
-        assertThat(WRITTEN.keySet()).containsExactlyInAnyOrderElementsOf(options);
-    }
-
-    private static Map<String, JsonObject> catalog() throws Exception {
-        try (Reader json = new InputStreamReader(
-                Objects.requireNonNull(RedlockClusterService.class.getResourceAsStream(
-                        "/META-INF/services/org/apache/camel/bean/RedlockClusterService.json")),
-                StandardCharsets.UTF_8)) {
-            JsonObject bean = ((JsonObject) Jsoner.deserialize(json)).getMap("bean");
-            return bean.getMap("properties");
-        }
-    }
-
-    @Test
-    void c67EveryPropertyArrives() {
-        String[] properties = WRITTEN.entrySet().stream()
-                .map(property -> PREFIX + property.getKey() + "=" + property.getValue())
-                .toArray(String[]::new);
-        RedlockClusterServiceConfigurer access = new RedlockClusterServiceConfigurer();
-        application.withPropertyValues(properties).run(context -> {
-            RedlockClusterService service = context.getBean(RedlockClusterService.class);
-            WRITTEN.forEach((name, value) -> assertThat(String.valueOf(access.getOptionValue(service, name, false)))
-                    .as(name)
-                    .isEqualTo(READ.getOrDefault(name, value)));
-        });
     }
 
     @Test

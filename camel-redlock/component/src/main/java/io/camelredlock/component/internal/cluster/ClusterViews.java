@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.monitor.HealthCheckMode;
+import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.ServiceReport;
+import io.camelredlock.component.internal.routes.ContextWatch;
+import io.camelredlock.component.internal.routes.InflightMasterExchanges;
+import io.camelredlock.component.internal.routes.ViewReferences;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.camel.ServiceStatus;
+
+/**
+ * The views of one cluster service. Starts and stops their elections together with the service and its context.
+ * Thread-safe.
+ */
+public final class ClusterViews implements ContextWatch.Listener {
+
+    private final ServiceSettings service;
+    private final LocalMember member;
+    private final ContextWatch contextWatch;
+    private final Function<ClusterViews, Object> serviceMBean;
+    private final Function<NamespaceElection, Object> viewMBean;
+    private final Map<String, NamespaceElection> elections = new ConcurrentHashMap<>();
+    private final ViewReferences references = new ViewReferences();
+    private final List<Consumer<NamespaceElection>> watchers = new CopyOnWriteArrayList<>();
+
+    /** The factories reach the hidden constructors of public types. */
+    public ClusterViews(
+            ServiceSettings service,
+            LocalMember.EventFactory events,
+            Function<ClusterViews, Object> serviceMBean,
+            Function<NamespaceElection, Object> viewMBean) {
+        this.service = service;
+        this.serviceMBean = serviceMBean;
+        this.viewMBean = viewMBean;
+        this.contextWatch = new ContextWatch(service, this);
+        this.member = new LocalMember(service, events, this::startWatches, this::membersChanged);
+    }
+
+    public LocalMember member() {
+        return member;
+    }
+
+    public ViewReferences references() {
+        return references;
+    }
+
+    public void add(NamespaceElection election) {
+        elections.put(election.namespace(), election);
+        watchers.forEach(watcher -> watcher.accept(election));
+        registerMBean(election);
+    }
+
+    /** Unlike the service's {@code getView}, this does not join the election. */
+    public Optional<NamespaceElection> peek(String namespace) {
+        return Optional.ofNullable(elections.get(namespace));
+    }
+
+    /** Passes all present and future elections to the watcher. */
+    void watch(Consumer<NamespaceElection> watcher) {
+        watchers.add(watcher);
+        elections.values().forEach(watcher);
+    }
+
+    void unwatch(Consumer<NamespaceElection> watcher) {
+        watchers.remove(watcher);
+    }
+
+    public void init(Stream<ClusterViews> allInContext) {
+        member.init(allInContext
+                .filter(other -> other != this)
+                .map(other -> other.member.label())
+                .collect(Collectors.toSet()));
+        service.getCamelContext().addLifecycleStrategy(contextWatch);
+        member.monitor()
+                .registerHealthCheck(
+                        member.label(), this::report, () -> HealthCheckMode.parse(service.getHealthCheckMode()));
+    }
+
+    public void start() {
+        member.joinCluster();
+        registerMBeans();
+        references.startViewsInUse();
+    }
+
+    public void shutdown() {
+        elections.values().forEach(NamespaceElection::concludeDrain);
+        service.getCamelContext().getLifecycleStrategies().remove(contextWatch);
+        member.close();
+    }
+
+    @Override
+    public void contextStarted() {
+        registerMBeans();
+        followContext();
+    }
+
+    @Override
+    public void followContext() {
+        elections.values().forEach(NamespaceElection::followContext);
+    }
+
+    @Override
+    public void contextStopping() {
+        Optional<CamelEngine> engine = member.engineIfOpen();
+        if (engine.isPresent() && !member.isLeaving()) {
+            member.beginLeaving();
+            InflightMasterExchanges inflight = InflightMasterExchanges.suspendConsumers(service.getCamelContext());
+            elections.values().forEach(NamespaceElection::leaveWithContext);
+            inflight.await(service.getCamelContext(), engine.get().timers());
+        }
+    }
+
+    @Override
+    public void serviceRemoved() {
+        member.monitor().unregister();
+    }
+
+    public ServiceStatus status() {
+        return service.getStatus();
+    }
+
+    public ServiceReport report() {
+        Optional<CamelEngine> engine = member.engineIfOpen();
+        List<NamespaceReport> namespaces = elections.values().stream()
+                .map(NamespaceElection::report)
+                .sorted(Comparator.comparing(NamespaceReport::namespace))
+                .toList();
+        return new ServiceReport(
+                member.label(),
+                member.id(),
+                member.isLeaving(),
+                engine.filter(open -> open.redlock().hasQuorum()).isPresent(),
+                engine.map(CamelEngine::nodes).orElse(Map.of()),
+                member.members(),
+                namespaces);
+    }
+
+    private void startWatches(CamelEngine engine) {
+        contextWatch.start(engine);
+        if (service.getResignWhenIdle() > 0) {
+            new IdleWatch(elections.values(), Duration.ofMillis(service.getResignWhenIdle())).start(engine);
+        }
+    }
+
+    private void membersChanged() {
+        elections.values().forEach(election -> election.listeners().changed());
+    }
+
+    private void registerMBeans() {
+        member.monitor().registerMBean(serviceMBean.apply(this), "service", member.label());
+        elections.values().forEach(this::registerMBean);
+    }
+
+    private void registerMBean(NamespaceElection election) {
+        member.monitor()
+                .registerMBean(viewMBean.apply(election), "service", member.label(), "namespace", election.namespace());
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Runs a task after each signal, one run at a time. Signals that arrive during a run cause one more run. Thread-safe.
+ */
+final class CoalescingTask {
+
+    private final Runnable task;
+    private final AtomicInteger signals = new AtomicInteger();
+
+    CoalescingTask(Runnable task) {
+        this.task = task;
+    }
+
+    /** Whether the task is neither running nor due. */
+    boolean isSettled() {
+        return signals.get() == 0;
+    }
+
+    /**
+     * Requests a run.
+     *
+     * @throws RejectedExecutionException if the executor is closed; a later signal may use another one
+     */
+    void signal(Executor executor) {
+        if (signals.getAndIncrement() == 0) {
+            try {
+                executor.execute(this::catchUp);
+            } catch (RejectedExecutionException closed) {
+                signals.set(0); // otherwise the task would count as running for ever
+                throw closed;
+            }
+        }
+    }
+
+    /** Makes the first run on the caller's thread. {@code register} lets other threads signal from then on. */
+    void runNow(Runnable register) {
+        signals.incrementAndGet();
+        register.run();
+        catchUp();
+    }
+
+    private void catchUp() {
+        int missed = 1;
+        while (missed > 0) {
+            task.run();
+            missed = signals.addAndGet(-missed);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+import io.camelredlock.component.RedlockClusterEvent;
+import io.camelredlock.component.RedlockClusterEvent.Kind;
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.EngineOptions;
+import io.camelredlock.component.internal.monitor.EngineMonitor;
+import io.camelredlock.component.internal.monitor.NamespaceReport;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.apache.camel.cluster.CamelClusterService;
+import org.apache.camel.spi.CamelEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What all namespaces of one cluster service share: the engine, its monitor, and the membership in the cluster.
+ * Thread-safe.
+ */
+public final class LocalMember {
+
+    /** Reaches the hidden constructor of {@link RedlockClusterEvent}. */
+    public interface EventFactory {
+        CamelEvent create(CamelClusterService source, Kind kind, @Nullable NamespaceReport namespace, String detail);
+    }
+
+    private final ServiceSettings service;
+    private final EventFactory events;
+    private final Consumer<CamelEngine> onOpen;
+    private final EngineMonitor monitor;
+    private final MemberWatch memberWatch;
+    private final Lock engineLock = new ReentrantLock();
+    private volatile @Nullable CamelEngine engine;
+    private volatile boolean initialized;
+    private volatile boolean leaving;
+    private volatile String label = "redlock";
+
+    LocalMember(ServiceSettings service, EventFactory events, Consumer<CamelEngine> onOpen, Runnable onMembersChanged) {
+        this.service = service;
+        this.events = events;
+        this.onOpen = onOpen;
+        this.monitor = new EngineMonitor(service);
+        this.memberWatch = new MemberWatch((kind, member) -> {
+            publish(kind, null, member);
+            onMembersChanged.run();
+        });
+    }
+
+    /** Rejects invalid options before any traffic. Camel calls this again at each restart. */
+    void init(Set<String> usedLabels) {
+        if (engine == null) {
+            EngineOptions unused = options();
+        }
+        String name = service.getId() == null ? "redlock" : service.getId();
+        String free = name;
+        for (int number = 2; usedLabels.contains(free); number++) {
+            free = name + "-" + number;
+        }
+        label = free;
+        leaving = false;
+        initialized = true;
+    }
+
+    private EngineOptions options() {
+        return EngineOptions.of(service.getConfiguration(), service);
+    }
+
+    /** Returns the engine, and opens it first if necessary. */
+    public CamelEngine engine() {
+        CamelEngine open = engine;
+        return open != null ? open : openEngine();
+    }
+
+    Optional<CamelEngine> engineIfOpen() {
+        return Optional.ofNullable(engine);
+    }
+
+    private CamelEngine openEngine() {
+        if (!initialized) {
+            throw new IllegalStateException("RedlockClusterService is not initialized: start it, or its context");
+        }
+        engineLock.lock();
+        try {
+            CamelEngine open = engine;
+            if (open == null) {
+                // Spring Boot sets the global TLS settings after init, so read the options again.
+                open = monitor.open(
+                        options(),
+                        label,
+                        (present, nodes) -> publish(present ? Kind.QUORUM_REGAINED : Kind.QUORUM_LOST, null, nodes));
+                engine = open;
+                onOpen.accept(open);
+            }
+            return open;
+        } finally {
+            engineLock.unlock();
+        }
+    }
+
+    void close() {
+        engineLock.lock();
+        try {
+            monitor.close();
+            engine = null;
+        } finally {
+            engineLock.unlock();
+        }
+    }
+
+    void joinCluster() {
+        memberWatch.start(engine().redlock().membership());
+    }
+
+    public void leaveCluster() {
+        memberWatch.stop();
+    }
+
+    void beginLeaving() {
+        leaving = true;
+        leaveCluster();
+    }
+
+    /** Whether the context is about to stop. */
+    public boolean isLeaving() {
+        return leaving;
+    }
+
+    public String id() {
+        CamelEngine open = engine;
+        return open != null
+                ? open.memberId()
+                : Objects.requireNonNullElse(service.getConfiguration().getMemberId(), "not started");
+    }
+
+    public Set<String> members() {
+        return memberWatch.members();
+    }
+
+    /**
+     * The name in health checks, MBeans and meters: the service's id, with a number if another service has the same.
+     */
+    String label() {
+        return label;
+    }
+
+    EngineMonitor monitor() {
+        return monitor;
+    }
+
+    void publish(Kind kind, @Nullable NamespaceReport namespace, String detail) {
+        monitor.publish(events.create(service, kind, namespace, detail));
+    }
+}

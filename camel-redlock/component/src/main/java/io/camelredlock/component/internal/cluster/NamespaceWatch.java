@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.core.ElectionListener;
+import io.camelredlock.core.LeaderElection;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.camel.cluster.CamelClusterEventListener;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes a namespace without competing. Uses the cluster service's election if this member takes part, and otherwise
+ * an election that stays disabled. Thread-safe.
+ */
+public final class NamespaceWatch {
+
+    private final CamelEngine engine;
+    private final @Nullable ClusterViews views;
+    private final String namespace;
+    private final Runnable changed;
+    private final LeaderElection observed;
+    private final Consumer<NamespaceElection> onElection = this::electionAdded;
+    private final CamelClusterEventListener.Leadership listener;
+
+    /** Calls {@code changed}, on any thread, when the state may have changed. */
+    public NamespaceWatch(CamelEngine engine, @Nullable ClusterViews views, String namespace, Runnable changed) {
+        this.engine = engine;
+        this.views = views;
+        this.namespace = namespace;
+        this.changed = changed;
+        this.listener = (view, leader) -> changed.run();
+        this.observed = engine.redlock().election(namespace, new ElectionListener() {
+            @Override
+            public void leaderChanged(LeaderElection election, Optional<String> leader) {
+                changed.run();
+            }
+        });
+    }
+
+    public void start() {
+        observed.disable(CompletableFuture.completedStage(null));
+        engine.redlock().membership().watch(changed);
+        if (views != null) {
+            views.watch(onElection);
+        }
+    }
+
+    void stop() {
+        engine.redlock().membership().unwatch(changed);
+        observed.stop(CompletableFuture.completedStage(null));
+        if (views != null) {
+            views.unwatch(onElection);
+            views.peek(namespace).ifPresent(election -> election.listeners().remove(listener));
+        }
+    }
+
+    private void electionAdded(NamespaceElection election) {
+        if (election.namespace().equals(namespace)) {
+            election.listeners().add(listener);
+            changed.run();
+        }
+    }
+
+    public NamespaceState state() {
+        Optional<NamespaceElection> election =
+                views == null ? Optional.empty() : views.peek(namespace).filter(NamespaceWatch::isActive);
+        return election.map(this::seenBy)
+                .orElseGet(() -> new NamespaceState(
+                        engine.memberId(), false, observed.leader(), OptionalLong.empty(), others()));
+    }
+
+    /** A view can lead before Camel marks it as started, and no event follows that mark. */
+    private static boolean isActive(NamespaceElection election) {
+        return election.view().isStarted() || election.isLeading();
+    }
+
+    private Set<String> others() {
+        Set<String> others = new HashSet<>(engine.redlock().membership().members());
+        others.remove(engine.memberId());
+        return others;
+    }
+
+    private NamespaceState seenBy(NamespaceElection election) {
+        LeaderState state = election.state();
+        return new NamespaceState(
+                engine.memberId(),
+                state.leads(),
+                Optional.of(state.leader())
+                        .filter(id -> !id.isEmpty())
+                        .or(observed::leader), // a new election does not know the leader yet
+                state.leads() ? OptionalLong.of(state.fencingToken()) : OptionalLong.empty(),
+                others());
+    }
+}

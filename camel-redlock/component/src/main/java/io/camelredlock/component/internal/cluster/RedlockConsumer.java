@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.RedlockEvent;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.apache.camel.Exchange;
+import org.apache.camel.Message;
+import org.apache.camel.Processor;
+import org.apache.camel.support.DefaultConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates an exchange for each change of a namespace, in order. It compares states instead of queueing events, so a
+ * slow route skips intermediate states.
+ */
+public final class RedlockConsumer extends DefaultConsumer {
+
+    private final RedlockEndpoint endpoint;
+    private final Function<Runnable, NamespaceWatch> watches;
+    private final Executor routeThreads;
+    private final CoalescingTask delivery = new CoalescingTask(this::deliver);
+
+    private volatile @Nullable NamespaceWatch watch;
+    private volatile @Nullable NamespaceState delivered;
+
+    public RedlockConsumer(
+            RedlockEndpoint endpoint,
+            Processor processor,
+            Function<Runnable, NamespaceWatch> watches,
+            Executor routeThreads) {
+        super(endpoint, processor);
+        this.endpoint = endpoint;
+        this.watches = watches;
+        this.routeThreads = routeThreads;
+    }
+
+    @Override
+    protected void doStart() throws Exception {
+        super.doStart();
+        NamespaceWatch started = watch == null ? watches.apply(this::signal) : watch;
+        watch = started;
+        // Take the baseline now: the first task may run after further changes and would miss them.
+        delivered = endpoint.isInitialEvent() ? null : started.state();
+        started.start();
+        signal();
+    }
+
+    @Override
+    protected void doStop() throws Exception {
+        NamespaceWatch open = watch;
+        if (open != null) {
+            open.stop();
+        }
+        super.doStop();
+    }
+
+    @Override
+    protected void doResume() throws Exception {
+        super.doResume();
+        signal();
+    }
+
+    private void signal() {
+        try {
+            delivery.signal(routeThreads);
+        } catch (RejectedExecutionException stopped) {
+            // The component has stopped.
+        }
+    }
+
+    private void deliver() {
+        NamespaceWatch open = watch;
+        if (open == null || !isRunAllowed() || isSuspendingOrSuspended()) {
+            return;
+        }
+        NamespaceState now = open.state();
+        NamespaceState before = delivered;
+        delivered = now;
+        for (NamespaceState.Change change : before == null ? now.all() : before.changesTo(now)) {
+            process(exchange(change, now));
+        }
+    }
+
+    private Exchange exchange(NamespaceState.Change change, NamespaceState now) {
+        Exchange exchange = createExchange(false);
+        Message message = exchange.getMessage();
+        message.setBody(change.event().name());
+        message.setHeader(RedlockConstants.EVENT, change.event().name());
+        message.setHeader(RedlockConstants.RESOURCE, endpoint.getResource());
+        change.member().ifPresent(member -> message.setHeader(RedlockConstants.MEMBER, member));
+        now.leader().ifPresent(leader -> message.setHeader(RedlockConstants.LEADER, leader));
+        if (change.event() == RedlockEvent.gained) {
+            now.fencingToken().ifPresent(token -> message.setHeader(RedlockConstants.FENCING_TOKEN, token));
+        }
+        return exchange;
+    }
+
+    private void process(Exchange exchange) {
+        try {
+            getProcessor().process(exchange);
+        } catch (Exception failed) {
+            exchange.setException(failed);
+        }
+        if (exchange.getException() != null) {
+            getExceptionHandler()
+                    .handleException("Failed to process a leadership event", exchange, exchange.getException());
+        }
+        releaseExchange(exchange, false);
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.routes.FollowerReminders;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.apache.camel.cluster.CamelClusterEventListener;
+import org.apache.camel.support.cluster.AbstractCamelClusterView;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The listeners of one view. Holds no lock during a callback, so a listener may add or remove listeners there.
+ * Thread-safe.
+ */
+public final class ViewListeners {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ViewListeners.class);
+
+    private final AbstractCamelClusterView view;
+    private final LocalMember member;
+    private final Supplier<LeaderState> state;
+    private final List<ViewListener> all = new CopyOnWriteArrayList<>();
+    private final AtomicInteger repeats = new AtomicInteger();
+    private volatile @Nullable CamelEngine engine;
+
+    ViewListeners(AbstractCamelClusterView view, LocalMember member, Supplier<LeaderState> state) {
+        this.view = view;
+        this.member = member;
+        this.state = state;
+    }
+
+    /** Calls the listeners on this engine's threads from now on. */
+    void use(CamelEngine current) {
+        engine = current;
+    }
+
+    /**
+     * The first call runs on the caller's thread: ClusteredRoutePolicy needs it to decide whether a new route may
+     * start.
+     */
+    public void add(CamelClusterEventListener listener) {
+        ViewListener added =
+                new ViewListener(view, listener, member, () -> new ViewListener.Update(state.get(), repeats.get()));
+        if (view.isRunAllowed()) {
+            added.notifyNow(() -> all.add(added));
+        } else {
+            all.add(added);
+            if (view.isRunAllowed()) {
+                changed(); // the view has started meanwhile, possibly without this listener
+            }
+        }
+    }
+
+    public void remove(CamelClusterEventListener listener) {
+        all.stream().filter(added -> added.is(listener)).forEach(ViewListener::remove);
+        all.removeIf(added -> added.is(listener));
+    }
+
+    /** Notifies each listener of the changes that it has not seen. */
+    public void changed() {
+        CamelEngine open = engine;
+        try {
+            if (open != null) {
+                all.forEach(listener -> listener.signal(open.listeners()));
+            }
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("Listeners of namespace '{}' are not notified: the engine is closed", view.getNamespace());
+        }
+    }
+
+    void lost() {
+        repeat(); // a running callback reads the view itself, so it may have seen a state other than the recorded one
+        CamelEngine open = engine;
+        if (open != null) {
+            FollowerReminders.schedule(open, () -> {
+                if (!state.get().leads()) {
+                    repeat();
+                }
+            });
+        }
+    }
+
+    /** Whether all listeners have seen all changes and have returned. */
+    boolean areSettled() {
+        return all.stream().allMatch(ViewListener::isSettled);
+    }
+
+    private void repeat() {
+        repeats.incrementAndGet();
+        changed();
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.engine;
+
+import io.camelredlock.component.RedlockConfiguration;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.camel.CamelContext;
+import org.apache.camel.RuntimeCamelException;
+import org.apache.camel.spi.PropertyConfigurer;
+import org.apache.camel.spi.PropertyConfigurerGetter;
+import org.apache.camel.support.component.PropertyConfigurerSupport;
+import org.apache.camel.util.StringHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Accesses the options of a bean, and of the {@link RedlockConfiguration} that it holds, by name. Names may have any
+ * case.
+ */
+public final class BeanOptions implements PropertyConfigurer, PropertyConfigurerGetter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BeanOptions.class);
+
+    private final Class<?> bean;
+    private final Map<String, Method> setters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Method> getters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    public BeanOptions(Class<?> bean) {
+        this.bean = bean;
+        addAccessors(bean);
+        if (getters.containsKey("configuration")) {
+            addAccessors(RedlockConfiguration.class);
+        }
+    }
+
+    private void addAccessors(Class<?> type) {
+        for (Method method : type.getMethods()) {
+            String name = method.getName();
+            if (name.startsWith("set") && method.getParameterCount() == 1) {
+                setters.putIfAbsent(StringHelper.decapitalize(name.substring("set".length())), method);
+            } else if (name.matches("(get|is)[A-Z].*") && method.getParameterCount() == 0) {
+                getters.putIfAbsent(name.replaceFirst("get|is", ""), method);
+            }
+        }
+    }
+
+    Set<String> names() {
+        return setters.keySet();
+    }
+
+    /** Warns of an unknown option, because Camel ignores it unless the binding is mandatory. */
+    @Override
+    public boolean configure(
+            @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
+        Method setter = setters.get(name);
+        if (setter == null) {
+            LOG.warn("{} has no option '{}'; its options are {}", bean.getSimpleName(), name, names());
+            return false;
+        }
+        Class<?> type = setter.getParameterTypes()[0];
+        invoke(setter, target, context == null ? value : PropertyConfigurerSupport.property(context, type, value));
+        return true;
+    }
+
+    @Override
+    public @Nullable Class<?> getOptionType(String name, boolean ignoreCase) {
+        Method setter = setters.get(name);
+        return setter == null ? null : setter.getParameterTypes()[0];
+    }
+
+    @Override
+    public @Nullable Object getOptionValue(Object target, String name, boolean ignoreCase) {
+        Method getter = getters.get(name);
+        return getter == null ? null : invoke(getter, target);
+    }
+
+    private @Nullable Object invoke(Method method, Object target, @Nullable Object... arguments) {
+        boolean nested = !method.getDeclaringClass().isAssignableFrom(bean);
+        try {
+            return method.invoke(nested ? getOptionValue(target, "configuration", true) : target, arguments);
+        } catch (InvocationTargetException refused) {
+            throw RuntimeCamelException.wrapRuntimeException(refused.getCause());
+        } catch (IllegalAccessException impossible) {
+            throw new IllegalStateException(method + " is not public", impossible);
+        }
+    }
+}

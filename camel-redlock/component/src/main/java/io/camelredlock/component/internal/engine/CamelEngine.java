@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.engine;
+
+import io.camelredlock.core.Metrics;
+import io.camelredlock.core.NodeReport;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.jedis.JedisRedlock;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.camel.CamelContextAware;
+import org.apache.camel.spi.ExecutorServiceManager;
+import org.apache.camel.spi.ThreadPoolProfile;
+import org.apache.camel.util.concurrent.ThreadPoolRejectedPolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An engine with thread pools from Camel, shared by all namespaces.
+ *
+ * <p>Listeners have their own pool: they may block until a route has stopped, which must not delay extensions or
+ * callbacks.
+ */
+public final class CamelEngine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CamelEngine.class);
+    private static final int CALLBACK_THREADS = 4;
+    private static final int LISTENER_THREADS = 32;
+
+    private final ExecutorServiceManager threads;
+    private final ExecutorService callbacks;
+    private final ExecutorService listeners;
+    private final ScheduledExecutorService timers;
+    private final Redlock redlock;
+
+    public CamelEngine(CamelContextAware owner, EngineOptions options, Metrics metrics) {
+        threads = owner.getCamelContext().getExecutorServiceManager();
+        callbacks = threads.newThreadPool(owner, "RedlockCallbacks", pool(CALLBACK_THREADS));
+        listeners = threads.newThreadPool(owner, "RedlockListeners", pool(LISTENER_THREADS));
+        timers = threads.newScheduledThreadPool(owner, "RedlockTimers", pool(1));
+        redlock = JedisRedlock.connect(
+                options.connection(),
+                options.rules(),
+                task -> threads.newThread("RedlockNode", task),
+                callbacks,
+                metrics);
+    }
+
+    /** A pool with an unbounded queue, whose threads start on demand and end when idle. */
+    public static ThreadPoolProfile pool(int size) {
+        ThreadPoolProfile profile = new ThreadPoolProfile();
+        profile.setPoolSize(size);
+        profile.setMaxPoolSize(size);
+        profile.setMaxQueueSize(Integer.MAX_VALUE);
+        profile.setKeepAliveTime(10L);
+        profile.setAllowCoreThreadTimeOut(true);
+        profile.setRejectedPolicy(ThreadPoolRejectedPolicy.Abort); // the default drops late tasks silently
+        return profile;
+    }
+
+    public Redlock redlock() {
+        return redlock;
+    }
+
+    /** The state of each node, for operators. */
+    public Map<String, String> nodes() {
+        Map<String, String> nodes = new LinkedHashMap<>();
+        for (NodeReport node : redlock.nodes()) {
+            nodes.put(node.name(), node.condition() + (node.remark().isEmpty() ? "" : ", but " + node.remark()));
+        }
+        return nodes;
+    }
+
+    public String memberId() {
+        return redlock.options().memberId();
+    }
+
+    public ExecutorService listeners() {
+        return listeners;
+    }
+
+    public ScheduledExecutorService timers() {
+        return timers;
+    }
+
+    /** Runs the task once on the timer thread, unless the engine is closed. */
+    public void schedule(Duration delay, Runnable task) {
+        try {
+            ScheduledFuture<?> unused = timers.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("Task not scheduled: the engine is closed");
+        }
+    }
+
+    /** Runs the task on the timer thread until the engine closes, also after the task has failed. */
+    public void repeat(Duration period, String action, Runnable task) {
+        Runnable logged = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error unexpected) {
+                LOG.warn("Failed to {}; retrying in {} ms", action, period.toMillis(), unexpected);
+            }
+        };
+        ScheduledFuture<?> unused =
+                timers.scheduleWithFixedDelay(logged, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Releases all leases, waiting at most nodeTimeout, and disconnects. */
+    public void close() {
+        redlock.close();
+        threads.shutdown(timers);
+        threads.shutdown(listeners);
+        threads.shutdown(callbacks);
+    }
+}

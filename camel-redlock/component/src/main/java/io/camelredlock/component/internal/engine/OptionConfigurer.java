@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.engine;
+
+import java.time.Duration;
+import org.apache.camel.CamelContext;
+import org.apache.camel.spi.GeneratedPropertyConfigurer;
+import org.apache.camel.spi.PropertyConfigurer;
+import org.apache.camel.spi.PropertyConfigurerGetter;
+import org.apache.camel.support.EndpointHelper;
+import org.apache.camel.support.component.PropertyConfigurerSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one reader of options, for URIs, beans, camel-main and Spring Boot. It parses the text and leaves setting the
+ * value to another configurer.
+ */
+public class OptionConfigurer extends PropertyConfigurerSupport
+        implements GeneratedPropertyConfigurer, PropertyConfigurerGetter {
+
+    private final PropertyConfigurer setters;
+    private final PropertyConfigurerGetter getters;
+
+    public <T extends PropertyConfigurer & PropertyConfigurerGetter> OptionConfigurer(T options) {
+        this.setters = options;
+        this.getters = options;
+    }
+
+    /**
+     * Sets one option. An empty text keeps the default of an option that is not a string. Without a context, bean
+     * references are not resolved.
+     */
+    @Override
+    public boolean configure(
+            @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
+        Class<?> type = getOptionType(name, ignoreCase);
+        Object converted = value;
+        if (type != null
+                && OptionValues.canParse(type)
+                && value instanceof String text
+                && (context == null || !EndpointHelper.isReferenceParameter(text))) {
+            if (text.isEmpty()) {
+                return true;
+            }
+            converted = OptionValues.parse(name, text, type);
+        } else if (type != null && OptionValues.isDuration(type) && value instanceof Duration duration) {
+            converted = Durations.inMillis(duration).toMillis();
+        }
+        return setters.configure(context, target, name, converted, ignoreCase);
+    }
+
+    @Override
+    public @Nullable Class<?> getOptionType(String name, boolean ignoreCase) {
+        return getters.getOptionType(name, ignoreCase);
+    }
+
+    @Override
+    public String @Nullable [] getAutowiredNames() {
+        return getters.getAutowiredNames();
+    }
+
+    @Override
+    public @Nullable Object getCollectionValueType(Object target, String name, boolean ignoreCase) {
+        return getters.getCollectionValueType(target, name, ignoreCase);
+    }
+
+    @Override
+    public @Nullable Object getOptionValue(Object target, String name, boolean ignoreCase) {
+        return getters.getOptionValue(target, name, ignoreCase);
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.camel.AsyncCallback;
+import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resumes an exchange when its result arrives: on a route thread, or on the waiting thread if the step is synchronous.
+ * Routes never run on the engine's threads. Thread-safe.
+ *
+ * <p>The engine delivers results directly to {@link #threads}, which saves a thread switch per step.
+ */
+public final class AsyncStep {
+
+    private final Executor routes;
+
+    AsyncStep(Executor routes) {
+        this.routes = routes;
+    }
+
+    /** The executor for results. Any thread may wake a synchronous step. */
+    Executor threads(boolean synchronous) {
+        return synchronous ? Runnable::run : this::onRoute;
+    }
+
+    /**
+     * Resumes the exchange now or later.
+     *
+     * @param synchronous whether to block this thread until the result arrives
+     * @return whether the exchange has resumed on this thread
+     */
+    boolean resume(StepResult.Pending pending, Exchange exchange, boolean synchronous, AsyncCallback callback) {
+        if (synchronous) {
+            await(pending, exchange);
+        } else if (!pending.stage().toCompletableFuture().isDone()) {
+            CompletionStage<?> unused = pending.stage().whenComplete((result, failure) -> {
+                apply(result, failure, exchange);
+                callback.done(false);
+            });
+            return false;
+        } else {
+            pending.stage().toCompletableFuture().handle((result, failure) -> apply(result, failure, exchange));
+        }
+        callback.done(true);
+        return true;
+    }
+
+    /** Whether the exchange must stay on its thread. */
+    static boolean isBound(Exchange exchange) {
+        return exchange.isTransacted();
+    }
+
+    private static void await(StepResult.Pending pending, Exchange exchange) {
+        try {
+            apply(pending.stage().toCompletableFuture().get(), null, exchange);
+        } catch (ExecutionException failed) {
+            apply(null, failed, exchange);
+        } catch (InterruptedException interrupted) {
+            pending.cancel().run();
+            Thread.currentThread().interrupt();
+            exchange.setException(interrupted);
+        }
+    }
+
+    private void onRoute(Runnable task) {
+        try {
+            routes.execute(task);
+        } catch (RejectedExecutionException stopped) {
+            task.run(); // an exchange that never completes would delay the shutdown
+        }
+    }
+
+    private static boolean apply(@Nullable StepResult result, @Nullable Throwable failure, Exchange exchange) {
+        try {
+            if (result != null) {
+                result.applyTo(exchange);
+            } else if (failure != null) {
+                exchange.setException(cause(failure));
+            }
+        } catch (Exception refused) {
+            exchange.setException(refused);
+        }
+        return true;
+    }
+
+    /** Unwraps the failure of a completion stage. */
+    static Exception cause(Throwable failure) {
+        boolean wraps = failure instanceof CompletionException || failure instanceof ExecutionException;
+        Throwable cause = wraps && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof Exception exception ? exception : new IllegalStateException(cause);
+    }
+}

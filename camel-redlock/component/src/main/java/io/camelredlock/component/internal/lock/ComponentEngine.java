@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.internal.cluster.ClusterViews;
+import io.camelredlock.component.internal.cluster.NamespaceWatch;
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.EngineOptions;
+import io.camelredlock.component.internal.engine.SharedOptions;
+import io.camelredlock.component.internal.monitor.ComponentReport;
+import io.camelredlock.component.internal.monitor.EngineMonitor;
+import io.camelredlock.component.internal.monitor.HealthCheckMode;
+import io.camelredlock.core.Redlock;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.camel.CamelContext;
+import org.apache.camel.RuntimeCamelException;
+import org.jspecify.annotations.Nullable;
+
+/** The engine of a component: that of a cluster service if there is one, and otherwise its own. Thread-safe. */
+public final class ComponentEngine implements Supplier<CamelEngine> {
+
+    private static final String LABEL = "component";
+
+    private final RedlockComponent component;
+    private final Function<RedlockClusterService, ClusterViews> viewsOf;
+    private final Function<Supplier<ComponentReport>, Object> mbean;
+    private final ComponentLocks locks;
+    private final EngineMonitor monitor;
+    private final Lock opening = new ReentrantLock();
+    private volatile @Nullable ClusterViews shared;
+    private volatile @Nullable CamelEngine own;
+
+    /** The last three parameters reach hidden members of public types. */
+    public ComponentEngine(
+            RedlockComponent component,
+            Function<RedlockClusterService, ClusterViews> viewsOf,
+            Function<Supplier<ComponentReport>, Object> mbean,
+            LockFailures failures) {
+        this.component = component;
+        this.viewsOf = viewsOf;
+        this.mbean = mbean;
+        this.monitor = new EngineMonitor(component);
+        this.locks = new ComponentLocks(this, failures);
+    }
+
+    public ComponentLocks locks() {
+        return locks;
+    }
+
+    /**
+     * Chooses the engine on first use. A cluster service may replace its engine, so callers must not keep the result.
+     */
+    @Override
+    public CamelEngine get() {
+        ClusterViews service = shared;
+        CamelEngine open = own;
+        if (service != null) {
+            return service.member().engine();
+        }
+        return open != null ? open : choose();
+    }
+
+    public NamespaceWatch watch(String namespace, Runnable changed) {
+        CamelEngine chosen = get();
+        return new NamespaceWatch(chosen, shared, namespace, changed);
+    }
+
+    /** Empty unless the component has opened an engine of its own. */
+    public Optional<ComponentReport> report() {
+        return Optional.ofNullable(own).map(this::report);
+    }
+
+    private ComponentReport report(CamelEngine engine) {
+        Redlock redlock = engine.redlock();
+        return new ComponentReport(
+                engine.memberId(), redlock.hasQuorum(), engine.nodes(), locks.held(), redlock.waiters());
+    }
+
+    /** Leaves a shared engine open. */
+    public void close() {
+        locks.stop();
+        opening.lock();
+        try {
+            shared = null;
+            if (own != null) {
+                own = null;
+                monitor.close();
+            }
+        } finally {
+            opening.unlock();
+        }
+    }
+
+    private CamelEngine choose() {
+        opening.lock();
+        try {
+            if (shared == null && own == null) {
+                Optional.ofNullable(component.getClusterService())
+                        .or(this::onlyService)
+                        .ifPresentOrElse(this::share, this::openOwn);
+            }
+        } finally {
+            opening.unlock();
+        }
+        return get();
+    }
+
+    private void openOwn() {
+        if (component.isStopping() || component.isStopped()) {
+            throw new RejectedExecutionException("the redlock component is stopped"); // the engine would leak
+        }
+        CamelEngine engine =
+                monitor.open(EngineOptions.of(component.getConfiguration(), component), LABEL, (present, nodes) -> {});
+        own = engine;
+        monitor.registerHealthCheck(LABEL, () -> report(engine), () -> HealthCheckMode.readiness);
+        monitor.registerMBean(mbean.apply(() -> report(engine)), LABEL, "redlock");
+    }
+
+    private Optional<RedlockClusterService> onlyService() {
+        CamelContext context = component.getCamelContext();
+        Set<RedlockClusterService> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        found.addAll(context.hasServices(RedlockClusterService.class));
+        found.addAll(context.getRegistry().findByType(RedlockClusterService.class));
+        if (found.size() > 1 && component.getConfiguration().getNodes() == null) {
+            throw new IllegalArgumentException("there are " + found.size()
+                    + " cluster services of type RedlockClusterService: set clusterService on the redlock component");
+        }
+        return found.size() == 1 ? found.stream().findAny() : Optional.empty();
+    }
+
+    private void share(RedlockClusterService service) {
+        SharedOptions.check(component.getConfiguration(), service.getConfiguration());
+        try {
+            component.getCamelContext().addService(service); // a service that is only in the registry would never start
+        } catch (Exception failed) {
+            throw RuntimeCamelException.wrapRuntimeException(failed);
+        }
+        shared = viewsOf.apply(service);
+    }
+}

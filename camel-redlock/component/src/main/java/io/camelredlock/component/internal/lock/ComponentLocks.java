@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Redlock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.apache.camel.Exchange;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tracks the locks that one component holds or waits for. Thread-safe. */
+public final class ComponentLocks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ComponentLocks.class);
+
+    /** After this many acquisitions, forget the leases that user code has released directly. */
+    private static final int SWEEP = 1_000;
+
+    private final Supplier<CamelEngine> engine;
+    private final LockFailures failures;
+    private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+    private final Map<Lease, ExchangeLock> held = new ConcurrentHashMap<>();
+
+    private final AtomicLong made = new AtomicLong();
+
+    ComponentLocks(Supplier<CamelEngine> engine, LockFailures failures) {
+        this.engine = engine;
+        this.failures = failures;
+    }
+
+    LockFailures failures() {
+        return failures;
+    }
+
+    public Redlock redlock() {
+        return engine.get().redlock();
+    }
+
+    /** Delivers the result on the executor. Cancelling the future stops the wait. */
+    CompletableFuture<Optional<Lease>> acquire(LeaseRequest request, Executor threads) {
+        CompletableFuture<Optional<Lease>> acquiring = redlock().acquireAsync(request, threads);
+        waiting.add(acquiring);
+        CompletionStage<?> unused = acquiring.whenComplete((lease, failure) -> waiting.remove(acquiring));
+        return acquiring;
+    }
+
+    ExchangeLock register(Lease lease, LockSettings settings) {
+        ExchangeLock lock = new ExchangeLock(
+                lease,
+                new ExchangeLock.Terms(settings.getScope(), settings.getOnLost(), minimum(settings.getMinHold())),
+                engine,
+                () -> held.remove(lease));
+        held.put(lease, lock);
+        if (made.incrementAndGet() % SWEEP == 0) {
+            held.values().removeIf(ExchangeLock::isReleasedElsewhere);
+        }
+        lease.addListener((lost, loss) -> held.remove(lease));
+        return lock;
+    }
+
+    /** Whether this component has released the lease, although the nodes may not know yet. */
+    boolean isReleased(Lease lease) {
+        ExchangeLock lock = held.get(lease);
+        return lock != null && lock.isEnded();
+    }
+
+    /** Describes the exchange of this component that holds one of the resources, if any. */
+    Optional<String> holderOf(List<String> resources, Exchange asking) {
+        return held.values().stream()
+                .filter(lock -> lock.touches(resources) && !lock.isLost())
+                .findAny()
+                .map(lock -> lock.describeHolder(asking));
+    }
+
+    /** Wraps a lease that another part of the process has put into the exchange. */
+    ExchangeLock passed(Lease lease) {
+        return new ExchangeLock(lease, ExchangeLock.Terms.PASSED, engine, () -> held.remove(lease));
+    }
+
+    boolean sharesEngineWith(ExchangeLock lock) {
+        return lock.engine() == engine || lock.engine().get() == engine.get();
+    }
+
+    private CompletionStage<?> minimum(long millis) {
+        CompletableFuture<?> over = new CompletableFuture<>();
+        if (millis <= 0) {
+            over.complete(null);
+        } else {
+            ScheduledFuture<?> unused =
+                    engine.get().timers().schedule(() -> over.complete(null), millis, TimeUnit.MILLISECONDS);
+        }
+        return over;
+    }
+
+    static void releaseUnused(Lease lease) {
+        CompletionStage<?> unused = lease.releaseAsync();
+    }
+
+    /** Turns the lease into a hand-over string. If that fails, the exchange keeps the lock. */
+    CompletionStage<String> handOver(ExchangeLock lock, Duration ttl) {
+        return lock.lease().handoverAsync(ttl).thenApply(text -> {
+            lock.handedOver();
+            held.remove(lock.lease());
+            return text;
+        });
+    }
+
+    public int held() {
+        return held.size();
+    }
+
+    /** Cancels all waits. Held locks are left to expire, because work may still run under them. */
+    void stop() {
+        waiting.forEach(acquiring -> acquiring.cancel(true));
+        List<List<String>> inUse = held.values().stream()
+                .filter(lock -> !lock.isEnded())
+                .map(lock -> lock.lease().resources())
+                .toList();
+        if (!inUse.isEmpty()) {
+            LOG.warn("The component stopped while locks {} were in use; they are left to expire", inUse);
+        }
+        held.values().forEach(ExchangeLock::abandon);
+        held.clear();
+    }
+
+    /** The failure of a step that was waiting when the component stopped. */
+    static RejectedExecutionException stopped(List<String> resources) {
+        return new RejectedExecutionException("stopped while waiting for lock " + resources);
+    }
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.HandoverRefusedException;
+import io.camelredlock.component.HandoverRefusedException.Reason;
+import io.camelredlock.component.LockNotHeldException;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Loss;
+import io.camelredlock.core.Resource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.Exchange;
+import org.apache.camel.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands leases to other processes and adopts them. Never blocks. Apart from removing the hand-over header, only the
+ * returned result changes the exchange.
+ */
+final class HandoverOperations {
+
+    private final ComponentLocks locks;
+    private final LockSettings settings;
+    private final Executor threads;
+
+    /** Delivers results on the executor. */
+    HandoverOperations(ComponentLocks locks, LockSettings settings, Executor threads) {
+        this.locks = locks;
+        this.settings = settings;
+        this.threads = threads;
+    }
+
+    /** Ends the lease in this process and puts the hand-over string into the message. */
+    StepResult.Pending handOver(LockCall call, Exchange exchange) throws LockNotHeldException {
+        ExchangeLock lock = ExchangeLocks.require(call.resources(), exchange, locks);
+        LockRules.refusePart(call.resources(), lock);
+        CompletionStage<String> handing = locks.handOver(lock, call.handoverTtl(locks.redlock()));
+        return new StepResult.Pending(handing.thenApplyAsync(
+                text -> given -> {
+                    ExchangeLocks.remove(lock, given);
+                    ResultHeaders.handedOver(given, lock.lease().resources());
+                    put(text, call.handoverHeader(), given.getMessage());
+                },
+                threads));
+    }
+
+    /** Continues a handed-over lease as a lock of this exchange. */
+    StepResult.Pending adopt(LockCall call, Exchange exchange) {
+        locks.redlock().check(call.request(locks.redlock(), settings));
+        LockRules.refuseScopeOfOneCall(settings, exchange);
+        CompletableFuture<Lease> adopting = adopting(call, take(call.handoverHeader(), exchange.getMessage()));
+        return new StepResult.Pending(
+                adopting.handleAsync((lease, failure) -> adopted(call, lease, failure), threads),
+                () -> releaseOnArrival(adopting));
+    }
+
+    private static void put(String text, String header, Message message) {
+        if (header.isEmpty()) {
+            message.setBody(text);
+        } else {
+            message.setHeader(header, text);
+        }
+    }
+
+    /** Removes the header, so that it reaches neither other systems nor later steps. */
+    private String take(String header, Message message) {
+        Object carried = header.isEmpty() ? message.getBody() : message.removeHeader(header);
+        String text = carried == null
+                ? null
+                : message.getExchange().getContext().getTypeConverter().convertTo(String.class, carried);
+        if (text == null || text.isBlank()) {
+            throw refusal(
+                    Reason.MISSING,
+                    "there is no hand-over string in " + (header.isEmpty() ? "the body" : "header " + header),
+                    null);
+        }
+        return text;
+    }
+
+    private CompletableFuture<Lease> adopting(LockCall call, String text) {
+        AtomicBoolean read = new AtomicBoolean();
+        try {
+            return locks.redlock().adoptAsync(text, handed -> {
+                read.set(true);
+                return holdingAs(call, handed);
+            });
+        } catch (IllegalArgumentException refused) {
+            throw refusal(
+                    read.get() ? Reason.FOREIGN : Reason.UNREADABLE, String.valueOf(refused.getMessage()), refused);
+        }
+    }
+
+    private LeaseRequest holdingAs(LockCall call, LeaseRequest handed) {
+        List<Resource> named = call.resources().stream().map(Resource::lock).toList();
+        if (!handed.resources().containsAll(named)) {
+            throw refusal(Reason.OTHER_RESOURCE, "it holds " + handed.resources() + ", not " + named, null);
+        }
+        LeaseRequest request = call.request(locks.redlock(), settings);
+        return handed.autoExtend(request.autoExtend())
+                .maxHold(request.maxHold())
+                .ttl(call.ttl() != null ? call.ttl() : handed.ttl());
+    }
+
+    private StepResult adopted(LockCall call, @Nullable Lease lease, @Nullable Throwable failure) {
+        return exchange -> {
+            if (lease != null) {
+                ExchangeLocks.add(locks.register(lease, settings), exchange);
+                ResultHeaders.acquired(exchange, call.resources(), lease);
+                return;
+            }
+            ResultHeaders.notAcquired(exchange, call.resources());
+            Exception cause = AsyncStep.cause(failure == null ? new IllegalStateException("no lease") : failure);
+            if (!(cause instanceof LeaseLostException gone)) {
+                throw cause;
+            }
+            if (settings.isFailIfNotAcquired()) {
+                throw refused(call, gone);
+            }
+        };
+    }
+
+    private HandoverRefusedException refused(LockCall call, LeaseLostException gone) {
+        boolean taken = gone.loss().reason() == Loss.Reason.TAKEN_OVER;
+        return refusal(
+                taken ? Reason.TAKEN : Reason.EXPIRED,
+                call.resources()
+                        + (taken
+                                ? " has another holder, which adopted or acquired it"
+                                : " is no longer held: it was adopted and released, or not adopted in time"),
+                gone);
+    }
+
+    private static void releaseOnArrival(CompletableFuture<Lease> adopting) {
+        CompletionStage<?> unused = adopting.thenAccept(ComponentLocks::releaseUnused);
+    }
+
+    private HandoverRefusedException refusal(Reason reason, String message, @Nullable Throwable cause) {
+        return locks.failures().handoverRefused().apply(reason, message, cause);
+    }
+}

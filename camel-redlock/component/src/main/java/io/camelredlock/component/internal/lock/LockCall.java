@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.RedlockOperation;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Redlock;
+import java.time.Duration;
+import java.util.List;
+import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of one step: the endpoint's options with the exchange's overrides. */
+record LockCall(
+        RedlockOperation operation,
+        List<String> resources,
+        @Nullable Duration ttl,
+        @Nullable Duration timeout,
+        @Nullable Duration extendBy,
+        @Nullable Duration handoverTtl,
+        String handoverHeader) {
+
+    /**
+     * Reads and removes the override headers.
+     *
+     * @throws IllegalArgumentException if a value is invalid
+     */
+    static LockCall of(RedlockEndpoint endpoint, Exchange exchange) {
+        OverrideHeaders given = OverrideHeaders.takeFrom(exchange.getMessage());
+        Object resource = given.resource() == null ? endpoint.getResource() : given.resource();
+        return new LockCall(
+                given.operationOr(endpoint.getOperation()),
+                ResourceNames.of(resource, endpoint.getSeparator()),
+                OverrideHeaders.duration(RedlockConstants.OVERRIDE_TTL, given.ttl(), endpoint.getTtl()),
+                OverrideHeaders.duration(RedlockConstants.OVERRIDE_TIMEOUT, given.timeout(), endpoint.getTimeout()),
+                OverrideHeaders.duration(RedlockConstants.OVERRIDE_EXTEND_BY, given.extendBy(), endpoint.getExtendBy()),
+                OverrideHeaders.duration(
+                        RedlockConstants.OVERRIDE_HANDOVER_TTL, given.handoverTtl(), endpoint.getHandoverTtl()),
+                endpoint.getHandoverHeader());
+    }
+
+    /** Creates the call for a policy. */
+    static LockCall acquire(List<String> resources, LockSettings settings) {
+        Duration ttl = settings.getTtl() == null ? null : Duration.ofMillis(settings.getTtl());
+        Duration timeout = settings.getTimeout() == null ? null : Duration.ofMillis(settings.getTimeout());
+        return new LockCall(RedlockOperation.acquire, resources, ttl, timeout, null, null, "");
+    }
+
+    /** Falls back to the ttl of the step, and then to that of the engine. */
+    Duration handoverTtl(Redlock redlock) {
+        if (handoverTtl != null) {
+            return handoverTtl;
+        }
+        return ttl != null ? ttl : redlock.options().ttl();
+    }
+
+    /** Requests a lease that the engine extends until maxHold. */
+    LeaseRequest request(Redlock redlock, LockSettings settings) {
+        LeaseRequest request = redlock.request(resources.toArray(String[]::new))
+                .autoExtend(true)
+                .maxHold(Duration.ofMillis(settings.getMaxHold()));
+        if (operation == RedlockOperation.tryAcquire) {
+            request = request.timeout(Duration.ZERO);
+        }
+        request = timeout == null ? request : request.timeout(timeout);
+        return ttl == null ? request : request.ttl(ttl);
+    }
+}

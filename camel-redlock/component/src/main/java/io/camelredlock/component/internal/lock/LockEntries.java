@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the entries into a reentrant lock. An entry ends with its route, because a plain counter would be wrong after
+ * a failure between acquire and release. Thread-safe.
+ */
+final class LockEntries {
+
+    private final List<LockEntry> open = new ArrayList<>();
+
+    synchronized void enter(LockEntry entry) {
+        open.add(entry);
+    }
+
+    /**
+     * Removes the latest matching entry. An exchange that was passed the lock has none, and removes that of the
+     * acquirer.
+     *
+     * @return whether no entry is left
+     */
+    synchronized boolean leave(LockEntry entry) {
+        if (!open.isEmpty()) {
+            open.remove(Math.max(open.lastIndexOf(entry), 0));
+        }
+        return open.isEmpty();
+    }
+
+    /**
+     * Removes all entries of a finished route.
+     *
+     * @return whether they were the last ones
+     */
+    synchronized boolean end(LockEntry entry) {
+        return open.removeIf(entry::equals) && open.isEmpty();
+    }
+
+    synchronized int count() {
+        return open.size();
+    }
+
+    /** One exchange in one route. */
+    record LockEntry(String exchangeId, String routeId) {
+
+        /** The first entry of a manual lock, which outlives its exchange. */
+        static final LockEntry LASTING = new LockEntry("", "");
+
+        static LockEntry of(Exchange exchange) {
+            return of(
+                    exchange,
+                    exchange.getUnitOfWork() == null
+                            ? null
+                            : exchange.getUnitOfWork().getRoute());
+        }
+
+        static LockEntry of(Exchange exchange, @Nullable Route route) {
+            return new LockEntry(exchange.getExchangeId(), route == null ? "" : route.getRouteId());
+        }
+    }
+}

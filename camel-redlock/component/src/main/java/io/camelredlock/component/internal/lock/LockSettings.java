@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.OnLost;
+import io.camelredlock.component.RedlockScope;
+import org.jspecify.annotations.Nullable;
+
+/** The options that an endpoint and a policy share. Durations are in milliseconds. */
+public interface LockSettings {
+
+    @Nullable
+    String getSeparator();
+
+    /** Null selects the ttl of the engine. */
+    @Nullable
+    Long getTtl();
+
+    /** Null selects the timeout of the engine, or a single attempt for tryAcquire. */
+    @Nullable
+    Long getTimeout();
+
+    RedlockScope getScope();
+
+    long getMaxHold();
+
+    long getMinHold();
+
+    OnLost getOnLost();
+
+    boolean isFailIfNotAcquired();
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.internal.lock.LockEntries.LockEntry;
+import io.camelredlock.core.LeaseLostException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.camel.AsyncCallback;
+import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
+import org.apache.camel.Expression;
+import org.apache.camel.Processor;
+import org.apache.camel.support.processor.DelegateAsyncProcessor;
+
+/** Acquires a lock before a block of steps and releases it afterwards. Thread-safe. */
+public final class LockedBlock extends DelegateAsyncProcessor {
+
+    private final ComponentLocks locks;
+    private final Supplier<AsyncStep> asyncSteps;
+    private final RedlockPolicy policy;
+    private final Expression resource;
+
+    public LockedBlock(
+            ComponentLocks locks,
+            Supplier<AsyncStep> asyncSteps,
+            RedlockPolicy policy,
+            Expression resource,
+            Processor steps) {
+        super(steps);
+        this.locks = locks;
+        this.asyncSteps = asyncSteps;
+        this.policy = policy;
+        this.resource = resource;
+    }
+
+    @Override
+    protected void doStart() throws Exception {
+        LockRules.check(policy, locks.redlock());
+        super.doStart();
+    }
+
+    @Override
+    public boolean process(Exchange exchange, AsyncCallback callback) {
+        boolean synchronous = AsyncStep.isBound(exchange);
+        try {
+            AsyncStep asyncStep = asyncSteps.get();
+            LockOperations operations = new LockOperations(locks, policy, asyncStep.threads(synchronous));
+            List<String> names = ResourceNames.of(resource.evaluate(exchange, Object.class), policy.getSeparator());
+            StepResult.Pending pending = operations.acquire(LockCall.acquire(names, policy), exchange);
+            boolean now = asyncStep.resume(pending, exchange, synchronous, sync -> {
+                if (!sync) {
+                    enter(names, exchange, callback, false);
+                }
+            });
+            return now && enter(names, exchange, callback, true);
+        } catch (RuntimeException refused) {
+            exchange.setException(refused);
+            callback.done(true);
+            return true;
+        }
+    }
+
+    /**
+     * Runs the steps if the exchange holds the lock. {@code sync} is true on the thread that called {@link #process}.
+     */
+    private boolean enter(List<String> names, Exchange exchange, AsyncCallback callback, boolean sync) {
+        Optional<ExchangeLock> lock =
+                exchange.getException() == null ? ExchangeLocks.find(names, exchange, locks) : Optional.empty();
+        if (lock.isEmpty()) {
+            callback.done(sync);
+            return sync;
+        }
+        if (exchange.getProperty(ExchangePropertyKey.TO_ENDPOINT) == null) {
+            exchange.setProperty(ExchangePropertyKey.TO_ENDPOINT, policy.getComponent()); // see GuardedStep.isInHandler
+        }
+        boolean stepsSync = super.process(exchange, done -> {
+            leave(lock.get(), exchange);
+            callback.done(sync && done);
+        });
+        return sync && stepsSync;
+    }
+
+    private void leave(ExchangeLock lock, Exchange exchange) {
+        Optional<LeaseLostException> lost = lock.loss();
+        if (lost.isPresent() && exchange.getException() == null && !GuardedStep.isInHandler(exchange)) {
+            exchange.setException(lost.get());
+        }
+        if (exchange.isTransacted()) {
+            return; // the lock ends with the exchange, after the commit
+        }
+        if (!lock.isEnded() && lock.leave(LockEntry.of(exchange))) {
+            ExchangeLocks.remove(lock, exchange);
+            lock.release();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.internal.routes.CircuitBreakerSteps;
+import io.camelredlock.component.internal.routes.SharedUnitOfWork;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.CamelContext;
+import org.apache.camel.NamedNode;
+import org.apache.camel.Processor;
+import org.apache.camel.spi.InterceptStrategy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the locks of an exchange before every step, except in onException and onCompletion. A listener cannot do this,
+ * because it would change an exchange that another thread is processing. Thread-safe.
+ */
+public final class LossGuard implements InterceptStrategy {
+
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    /**
+     * Guards the routes that are created from now on. The component and the service call this too, as Camel 4.14 loads
+     * no plugins.
+     */
+    public static void addTo(CamelContext context) {
+        boolean there = context.getCamelContextExtension().getInterceptStrategies().stream()
+                .anyMatch(LossGuard.class::isInstance);
+        if (!there) {
+            context.getCamelContextExtension().addInterceptStrategy(new LossGuard());
+        }
+    }
+
+    public boolean hasWarned() {
+        return warned.get();
+    }
+
+    @Override
+    public Processor wrapProcessorInInterceptors(
+            CamelContext context, NamedNode definition, Processor target, @Nullable Processor nextTarget) {
+        if (isForFailures(definition)) {
+            return target;
+        }
+        return new GuardedStep(special(definition, target), warned);
+    }
+
+    private static Processor special(NamedNode definition, Processor step) {
+        return "circuitBreaker".equals(definition.getShortName())
+                ? new CircuitBreakerSteps(step, ExchangeLocks::forgetEnded)
+                : SharedUnitOfWork.of(step, ExchangeLocks::shareWithParts);
+    }
+
+    private static boolean isForFailures(@Nullable NamedNode definition) {
+        NamedNode node = definition;
+        while (node != null) {
+            String kind = node.getShortName();
+            if ("onException".equals(kind) || "onCompletion".equals(kind)) {
+                return true;
+            }
+            node = node.getParent();
+        }
+        return false;
+    }
+}

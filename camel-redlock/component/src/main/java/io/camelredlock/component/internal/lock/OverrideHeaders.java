@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockOperation;
+import io.camelredlock.component.internal.engine.Durations;
+import io.camelredlock.core.LeaseRequest;
+import java.time.Duration;
+import java.util.Arrays;
+import org.apache.camel.Message;
+import org.jspecify.annotations.Nullable;
+
+/** The raw override headers of one step. */
+record OverrideHeaders(
+        @Nullable Object operation,
+        @Nullable Object resource,
+        @Nullable Object ttl,
+        @Nullable Object timeout,
+        @Nullable Object extendBy,
+        @Nullable Object handoverTtl) {
+
+    /** Removes all of them first, so that none affects a later step if this one fails. */
+    static OverrideHeaders takeFrom(Message message) {
+        return new OverrideHeaders(
+                message.removeHeader(RedlockConstants.OVERRIDE_OPERATION),
+                message.removeHeader(RedlockConstants.OVERRIDE_RESOURCE),
+                message.removeHeader(RedlockConstants.OVERRIDE_TTL),
+                message.removeHeader(RedlockConstants.OVERRIDE_TIMEOUT),
+                message.removeHeader(RedlockConstants.OVERRIDE_EXTEND_BY),
+                message.removeHeader(RedlockConstants.OVERRIDE_HANDOVER_TTL));
+    }
+
+    RedlockOperation operationOr(RedlockOperation initial) {
+        if (operation == null) {
+            return initial;
+        }
+        return Arrays.stream(RedlockOperation.values())
+                .filter(known -> known.name().equalsIgnoreCase(operation.toString()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("header " + RedlockConstants.OVERRIDE_OPERATION + ": '"
+                        + operation + "' is none of " + Arrays.toString(RedlockOperation.values())));
+    }
+
+    /** Returns the duration in the header, or else the endpoint's milliseconds; null if neither is set. */
+    static @Nullable Duration duration(String header, @Nullable Object value, @Nullable Long initial) {
+        Duration wanted = initial == null ? null : Duration.ofMillis(initial);
+        if (value != null) {
+            wanted = value instanceof Duration given ? given : Durations.parse("header " + header, value.toString());
+        }
+        return wanted != null && wanted.compareTo(LeaseRequest.FOREVER) > 0 ? LeaseRequest.FOREVER : wanted;
+    }
+}

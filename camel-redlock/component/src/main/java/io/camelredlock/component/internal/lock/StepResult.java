@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import java.util.concurrent.CompletionStage;
+import org.apache.camel.Exchange;
+
+/** The result of a step. Only the thread that resumes the exchange applies it. */
+@FunctionalInterface
+interface StepResult {
+
+    void applyTo(Exchange exchange) throws Exception;
+
+    /**
+     * A future result.
+     *
+     * @param cancel stops the wait, and releases a lock that has already arrived
+     */
+    record Pending(CompletionStage<StepResult> stage, Runnable cancel) {
+
+        Pending(CompletionStage<StepResult> stage) {
+            this(stage, () -> {});
+        }
+    }
+}

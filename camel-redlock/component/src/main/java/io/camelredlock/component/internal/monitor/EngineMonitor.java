@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.EngineOptions;
+import io.camelredlock.core.Metrics;
+import java.util.function.Supplier;
+import org.apache.camel.CamelContext;
+import org.apache.camel.CamelContextAware;
+import org.apache.camel.health.HealthCheckRegistry;
+import org.apache.camel.spi.CamelEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the engine of a cluster service or component, and exposes it as health check, MBeans, meters and events.
+ * Thread-safe.
+ */
+public final class EngineMonitor {
+
+    private record Running(CamelEngine engine, Meters meters, QuorumWatch quorum, EventPublisher events) {}
+
+    private final CamelContextAware owner;
+    private final ManagedObjects mbeans = new ManagedObjects();
+    private @Nullable RedlockHealthCheck healthCheck;
+    private volatile @Nullable Running running;
+
+    public EngineMonitor(CamelContextAware owner) {
+        this.owner = owner;
+    }
+
+    /** The owner must not call this concurrently with {@link #close}. The label tags the meters. */
+    public CamelEngine open(EngineOptions options, String label, QuorumWatch.Listener onQuorum) {
+        CamelContext context = owner.getCamelContext();
+        boolean hasMicrometer =
+                context.getClassResolver().resolveClass("io.micrometer.core.instrument.MeterRegistry") != null;
+        Meters meters = hasMicrometer ? MicrometerMeters.in(context, label) : Meters.NONE;
+        CamelEngine engine = new CamelEngine(owner, options, meters == Meters.NONE ? Metrics.NONE : meters);
+        meters.watch(engine.redlock());
+        QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
+        running = new Running(engine, meters, quorum, new EventPublisher(context, owner));
+        quorum.start();
+        return engine;
+    }
+
+    /** Without camel-health there is no registry, and the class of the check must not be loaded. */
+    public synchronized void registerHealthCheck(
+            String label, Supplier<? extends EngineReport> report, Supplier<HealthCheckMode> mode) {
+        HealthCheckRegistry registry = HealthCheckRegistry.get(owner.getCamelContext());
+        if (registry != null && healthCheck == null) {
+            RedlockHealthCheck check = new RedlockHealthCheck(label, report, mode, this::isQuorumMissing);
+            healthCheck = registry.register(check) ? check : null; // another engine may have taken the id
+        }
+    }
+
+    /** The keys alternate between names and values. */
+    public void registerMBean(Object mbean, String... keys) {
+        mbeans.register(owner.getCamelContext(), mbean, keys);
+    }
+
+    public Meters meters() {
+        Running open = running;
+        return open == null ? Meters.NONE : open.meters();
+    }
+
+    public void publish(CamelEvent event) {
+        Running open = running;
+        if (open != null) {
+            open.events().publish(event);
+        }
+    }
+
+    private boolean isQuorumMissing() {
+        Running open = running;
+        return open != null && open.quorum().isMissing();
+    }
+
+    /** Removes the health check and the MBeans. */
+    public synchronized void unregister() {
+        mbeans.unregisterAll(owner.getCamelContext());
+        HealthCheckRegistry registry = HealthCheckRegistry.get(owner.getCamelContext());
+        if (registry != null && healthCheck != null) {
+            registry.unregister(healthCheck);
+        }
+        healthCheck = null;
+    }
+
+    /** Closes the engine and removes everything that exposes it. */
+    public void close() {
+        unregister();
+        Running open = running;
+        if (open != null) {
+            open.engine().close();
+            open.meters().close();
+            open.events().close();
+            running = null;
+        }
+    }
+}

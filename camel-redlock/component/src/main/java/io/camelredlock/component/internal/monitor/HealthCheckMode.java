@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import io.camelredlock.component.internal.engine.OptionValues;
+
+/** The values of the option {@code healthCheckMode}. */
+public enum HealthCheckMode {
+    readiness,
+    detailsOnly;
+
+    public static HealthCheckMode parse(String text) {
+        return OptionValues.constant("healthCheckMode", text, HealthCheckMode.class);
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A snapshot of one namespace, for operators.
+ *
+ * @param leader the id of the leader; empty if unknown
+ * @param fencingToken the token of this member's leadership; 0 if it has none
+ * @param validityMillis how long this member may lead without another extension
+ * @param transitions the number of this member's gains and losses
+ * @param lastLoss the reason for the last loss; empty if there was none
+ * @param idleRoutes the routes that do not work although this member leads
+ */
+public record NamespaceReport(
+        String namespace,
+        Role role,
+        String leader,
+        long fencingToken,
+        long validityMillis,
+        int transitions,
+        String lastLoss,
+        List<String> idleRoutes) {
+
+    /** The role of this member in a namespace. */
+    public enum Role {
+        LEADER,
+        FOLLOWER,
+        /** Keeps the lease only until its work has drained. */
+        LEAVING,
+        /** Observes without competing. */
+        DISABLED,
+        /** Takes no part, because no route uses the namespace. */
+        IDLE;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    Map<String, Object> asMap() {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("namespace", namespace);
+        map.put("role", role.word());
+        map.put("leader", leader);
+        map.put("fencingToken", fencingToken);
+        map.put("validityMillis", validityMillis);
+        map.put("transitions", transitions);
+        map.put("lastLoss", lastLoss);
+        map.put("idleRoutes", idleRoutes);
+        return map;
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder(namespace).append(": ").append(role.word());
+        if (role == Role.LEADER) {
+            text.append(", ")
+                    .append(validityMillis)
+                    .append(" ms left, fencing token ")
+                    .append(fencingToken);
+        } else {
+            text.append(", leader ").append(leader.isEmpty() ? "unknown" : leader);
+        }
+        if (!idleRoutes.isEmpty()) {
+            text.append(", ROUTES NOT STARTED ").append(idleRoutes);
+        }
+        text.append(", transitions ").append(transitions);
+        return lastLoss.isEmpty()
+                ? text.toString()
+                : text.append(", last loss: ").append(lastLoss).toString();
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.camel.health.HealthCheckResultBuilder;
+import org.apache.camel.impl.health.AbstractHealthCheck;
+
+/**
+ * Reports DOWN after one ttl without a quorum, and while the context stops. Leaders and followers are equally healthy.
+ */
+final class RedlockHealthCheck extends AbstractHealthCheck {
+
+    private final Supplier<? extends EngineReport> reports;
+    private final Supplier<HealthCheckMode> mode;
+    private final BooleanSupplier quorumMissing;
+
+    RedlockHealthCheck(
+            String label,
+            Supplier<? extends EngineReport> reports,
+            Supplier<HealthCheckMode> mode,
+            BooleanSupplier quorumMissing) {
+        super("camel", label.startsWith("redlock") ? label : "redlock-" + label);
+        this.reports = reports;
+        this.mode = mode;
+        this.quorumMissing = quorumMissing;
+    }
+
+    /** Restarting the application does not repair Redis. */
+    @Override
+    public boolean isLiveness() {
+        return false;
+    }
+
+    @Override
+    protected void doCall(HealthCheckResultBuilder builder, Map<String, Object> options) {
+        EngineReport report = reports.get();
+        builder.details(report.asMap()).up();
+        if (mode.get() == HealthCheckMode.detailsOnly) {
+            return;
+        }
+        if (report.leaving()) {
+            builder.message("the context is about to stop").down();
+        } else if (quorumMissing.getAsBoolean()) {
+            builder.message("no quorum of nodes, so this member can hold no lock or leadership: " + report.nodes())
+                    .down();
+        }
+    }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.routes;
+
+import io.camelredlock.component.internal.engine.CamelEngine;
+import java.time.Duration;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
+import org.apache.camel.Service;
+import org.apache.camel.StatefulService;
+import org.apache.camel.spi.RoutePolicy;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.support.service.BaseService;
+import org.apache.camel.support.service.ServiceHelper;
+
+/**
+ * Reports the life cycle of a context to a cluster service. Camel itself informs the service too late or not at all.
+ *
+ * <p>No Camel release up to 4.22 makes this unnecessary.
+ */
+public final class ContextWatch extends LifecycleStrategySupport {
+
+    /** Receives the changes. */
+    public interface Listener {
+
+        void contextStarted();
+
+        /** Called periodically, because Camel announces a resumption before it has finished. */
+        void followContext();
+
+        /** Called before Camel stops the first route. */
+        void contextStopping();
+
+        /** Camel has removed the service without stopping it. */
+        void serviceRemoved();
+    }
+
+    private static final Duration PERIOD = Duration.ofMillis(250);
+
+    private final StatefulService service;
+    private final Listener listener;
+
+    public ContextWatch(StatefulService service, Listener listener) {
+        this.service = service;
+        this.listener = listener;
+    }
+
+    public void start(CamelEngine engine) {
+        engine.repeat(PERIOD, "follow the state of the context", listener::followContext);
+    }
+
+    /** A supervising route controller starts neither route policies nor the service until a first route has started. */
+    @Override
+    public void onContextStarted(CamelContext context) {
+        ServiceHelper.startService(context.hasServices(RoutePolicy.class));
+        if (service instanceof BaseService base && base.isInit() && context.hasService(service)) {
+            service.start();
+        }
+        listener.contextStarted();
+    }
+
+    @Override
+    public void onContextStopping(CamelContext context) {
+        listener.contextStopping();
+    }
+
+    @Override
+    public void onServiceRemove(CamelContext context, Service removed, Route route) {
+        if (removed == service) {
+            listener.serviceRemoved();
+        }
+    }
+
+    /** Camel shuts down only the services that were added to the context. */
+    @Override
+    public void onContextStopped(CamelContext context) {
+        service.shutdown();
+    }
+}

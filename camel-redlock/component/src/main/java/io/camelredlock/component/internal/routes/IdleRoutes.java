@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.routes;
+
+import java.util.List;
+import java.util.TimerTask;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
+import org.apache.camel.ServiceStatus;
+import org.apache.camel.StatefulService;
+import org.apache.camel.support.ScheduledPollConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the routes that cannot work although their member leads. Camel keeps the leadership in that case.
+ *
+ * <p>Camel 4.22.1 retries a {@code master:} consumer that failed to start. No release up to 4.22 covers the other
+ * causes.
+ */
+public final class IdleRoutes {
+
+    private static final String TIMER_CONSUMER = "org.apache.camel.component.timer.TimerConsumer";
+
+    private IdleRoutes() {}
+
+    /** Returns the ids of the idle routes. A route without autoStartup is not expected to work. */
+    public static List<String> of(CamelContext context, String namespace) {
+        return context.getRoutes().stream()
+                .filter(route -> isIdleIn(route, namespace) && NamespaceRoutes.startsByItself(route))
+                .map(Route::getRouteId)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the ids of the idle routes if no route of the namespace works, and otherwise none. */
+    public static List<String> ifAll(CamelContext context, String namespace) {
+        boolean oneWorks = context.getRoutes().stream()
+                .filter(route -> NamespaceRoutes.isUnder(route, namespace))
+                .anyMatch(route -> !isIdleIn(route, namespace));
+        return oneWorks ? List.of() : of(context, namespace);
+    }
+
+    private static boolean isIdleIn(Route route, String namespace) {
+        return NamespaceRoutes.namespacesOf(route).anyMatch(namespace::equals) && !works(route);
+    }
+
+    /** When in doubt, a route works. */
+    private static boolean works(Route route) {
+        ServiceStatus status = route.getCamelContext().getRouteController().getRouteStatus(route.getRouteId());
+        if (status == null || !status.isStarted()) {
+            return false;
+        }
+        if (!NamespaceRoutes.isMaster(route)) {
+            return !wasNeverScheduled(route.getConsumer());
+        }
+        Object delegate = MasterConsumers.delegate(route.getConsumer());
+        return delegate == PrivateFields.UNKNOWN
+                || (delegate instanceof StatefulService consumer
+                        && consumer.isStarted()
+                        && !wasNeverScheduled(consumer));
+    }
+
+    /**
+     * Timers and polling consumers report "started" even if nothing will ever trigger them. A lack of exchanges proves
+     * nothing: the queue may be empty, or the period long.
+     */
+    private static boolean wasNeverScheduled(@Nullable Object consumer) {
+        if (consumer instanceof ScheduledPollConsumer polling) {
+            return !polling.isSchedulerStarted() && polling.getCounter() == 0;
+        }
+        return consumer != null
+                && Boolean.FALSE.equals(PrivateFields.read(consumer, TIMER_CONSUMER, "configured"))
+                && PrivateFields.read(consumer, TIMER_CONSUMER, "task")
+                        instanceof TimerTask; // none if the delay is negative
+    }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.routes;
+
+import io.camelredlock.component.RedlockClusterService;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import org.apache.camel.CamelContext;
+import org.apache.camel.support.PropertyBindingSupport;
+import org.apache.camel.util.StringHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects {@code camel.cluster.redlock.*} from the context's properties, the environment
+ * ({@code CAMEL_CLUSTER_REDLOCK_NODE_TIMEOUT}) and the system properties. Later sources win.
+ *
+ * <p>Camel 4.22 makes this unnecessary (CAMEL-22616).
+ */
+final class ServiceProperties {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceProperties.class);
+    private static final String PREFIX = "camel.cluster.redlock.";
+    private static final String ATTRIBUTES = "attributes.";
+    private static final String VARIABLE_PREFIX = "CAMEL_CLUSTER_REDLOCK_";
+
+    private final CamelContext context;
+    private final Map<String, Object> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Object> attributes = new LinkedHashMap<>();
+
+    ServiceProperties(CamelContext context, Map<String, String> environment, Properties system) {
+        this.context = context;
+        read(context.getPropertiesComponent().loadProperties(key -> key.startsWith(PREFIX)));
+        environment.forEach((variable, value) -> {
+            if (variable.startsWith(VARIABLE_PREFIX)) {
+                read(optionOf(variable), value);
+            }
+        });
+        read(system);
+    }
+
+    /** Empty if the properties describe no service or disable it. */
+    Optional<RedlockClusterService> service() {
+        Object enabled = options.remove("enabled");
+        if (options.isEmpty() || !Boolean.parseBoolean(enabled == null ? enabledElsewhere() : enabled.toString())) {
+            return Optional.empty();
+        }
+        RedlockClusterService service = new RedlockClusterService();
+        service.setAttributes(attributes);
+        PropertyBindingSupport.build()
+                .withMandatory(true)
+                .withIgnoreCase(true)
+                .withRemoveParameters(false)
+                .bind(context, service, options);
+        if (service.getNodes() == null) {
+            LOG.warn("No cluster service created: {}nodes is missing, although {} are set", PREFIX, options.keySet());
+            return Optional.empty();
+        }
+        return Optional.of(service);
+    }
+
+    /** Camel can look up Spring's properties but cannot list them. */
+    private String enabledElsewhere() {
+        return context.resolvePropertyPlaceholders("{{" + PREFIX + "enabled:true}}");
+    }
+
+    /** Turns the name of a variable into {@code node-timeout} or {@code attributes.zone}. */
+    private static String optionOf(String variable) {
+        String option = variable.substring(VARIABLE_PREFIX.length())
+                .toLowerCase(Locale.ROOT)
+                .replace('_', '-');
+        return option.replaceFirst("^attributes-", ATTRIBUTES);
+    }
+
+    /** Iterates by name, because Camel's subclass of Properties supports no other way. */
+    private void read(Properties properties) {
+        properties.stringPropertyNames().stream()
+                .filter(name -> name.startsWith(PREFIX))
+                .forEach(name -> read(name.substring(PREFIX.length()), properties.getProperty(name)));
+    }
+
+    private void read(String option, String value) {
+        if (option.startsWith(ATTRIBUTES)) {
+            attributes.put(option.substring(ATTRIBUTES.length()), value);
+        } else {
+            options.put(StringHelper.dashToCamelCase(option), value);
+        }
+    }
+}

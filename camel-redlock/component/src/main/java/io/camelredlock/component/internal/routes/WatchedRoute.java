@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.routes;
+
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
+import org.apache.camel.ServiceStatus;
+import org.apache.camel.StatefulService;
+import org.apache.camel.spi.InflightRepository;
+import org.apache.camel.spi.RouteController;
+import org.apache.camel.spi.ShutdownAware;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads whether a route still has work, from the counters that Camel's shutdown uses. Not thread-safe.
+ *
+ * <p>No Camel release up to 4.22 makes this unnecessary.
+ */
+public final class WatchedRoute {
+
+    /** The state of the work in a route. */
+    enum Activity {
+        /** No exchange is running, and none can start. */
+        QUIET,
+        /** An exchange is running or can start. */
+        BUSY,
+        /** An exchange is running, but Camel's timeout has passed. */
+        FORCED
+    }
+
+    /** When the consumer of a route counts as closed. */
+    private enum Input {
+        /** Always: other routes feed it, or it has no namespace. */
+        ANY,
+        /** When it has stopped. */
+        STOPPED,
+        /** When it has stopped or is a {@code master:} consumer, which stays started and stops only its delegate. */
+        FOLLOWING
+    }
+
+    private final CamelContext context;
+    private final InflightRepository inflight;
+    private final String id;
+    private final boolean master;
+    private final @Nullable StatefulService consumer;
+    private final Input input;
+    private boolean wasBusy;
+
+    private WatchedRoute(Route route, Input input) {
+        this.context = route.getCamelContext();
+        this.inflight = context.getInflightRepository();
+        this.id = route.getRouteId();
+        this.master = NamespaceRoutes.isMaster(route);
+        this.consumer = route.getConsumer() instanceof StatefulService stateful ? stateful : null;
+        this.input = input;
+    }
+
+    /** Quiet when no exchange is running. */
+    static WatchedRoute work(Route route) {
+        return new WatchedRoute(route, Input.ANY);
+    }
+
+    /** Quiet when no exchange is running and the consumer has stopped. */
+    public static WatchedRoute stopping(Route route) {
+        return new WatchedRoute(route, Input.STOPPED);
+    }
+
+    /** Quiet when no exchange is running and a consumer that follows the leadership admits no more. */
+    static WatchedRoute losing(Route route) {
+        return new WatchedRoute(route, NamespaceRoutes.stopsWithLeadership(route) ? Input.FOLLOWING : Input.ANY);
+    }
+
+    Activity activity() {
+        boolean before = wasBusy;
+        wasBusy = inflight.size(id) + pending() > 0;
+        if (wasBusy) {
+            return isStopped() ? Activity.FORCED : Activity.BUSY;
+        }
+        if (before && isStopped() && inflight.size() > 0) {
+            wasBusy = true; // removing a route drops its counter, but its work still runs
+            return Activity.FORCED;
+        }
+        return isInputOpen() ? Activity.BUSY : Activity.QUIET;
+    }
+
+    private int pending() {
+        return consumer instanceof ShutdownAware aware ? aware.getPendingExchangesSize() : 0;
+    }
+
+    private boolean isInputOpen() {
+        if (input == Input.ANY || consumer == null || consumer.isStopped()) {
+            return false;
+        }
+        if (master && MasterConsumers.isSuspended(consumer)) {
+            return false;
+        }
+        return input == Input.STOPPED || !master || !consumer.isStarted();
+    }
+
+    private boolean isStopped() {
+        RouteController controller = context.getRouteController();
+        ServiceStatus status = controller == null ? null : controller.getRouteStatus(id);
+        return status == null || status.isStopped();
+    }
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.apache.camel.main.Main;
+import org.apache.camel.spring.boot.CamelAutoConfiguration;
+import org.apache.camel.spring.boot.security.CamelSSLAutoConfiguration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** {@code camel.ssl.*} applies to the cluster service. The server's certificate is in no other trust store. */
+final class GlobalTlsIT {
+
+    private static final String PASSWORD = "changeit";
+
+    @TempDir
+    private static Path folder;
+
+    private ServerSocket server;
+
+    @BeforeAll
+    static void createCertificate() throws Exception {
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        String arguments =
+                "-genkeypair -keyalg EC -dname CN=redis -ext SAN=ip:127.0.0.1 -keystore keys.p12 -storepass ";
+        List<String> command = Stream.concat(Stream.of(keytool), Stream.of((arguments + PASSWORD).split(" ")))
+                .toList();
+
+        assertThat(new ProcessBuilder(command)
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    @BeforeEach
+    void listen() throws Exception {
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(
+                KeyStore.getInstance(folder.resolve("keys.p12").toFile(), PASSWORD.toCharArray()),
+                PASSWORD.toCharArray());
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        server = tls.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+        server.setSoTimeout(60_000);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void underSpringBoot(boolean global) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        RedlockClusterServiceAutoConfiguration.class,
+                        CamelSSLAutoConfiguration.class,
+                        CamelAutoConfiguration.class))
+                .withPropertyValues(service(global))
+                .withPropertyValues(
+                        "camel.ssl.config.trust-managers.key-store.resource=" + store(),
+                        "camel.ssl.config.trust-managers.key-store.password=" + PASSWORD)
+                .run(beans -> {
+                    assertThat(beans).hasNotFailed();
+                    assertThat(clientSendsACommand()).isEqualTo(global);
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("after-camel-4.14")
+    void underCamelMain(boolean global) throws IOException {
+        Main main = new Main();
+        Stream.of(service(global))
+                .map(line -> line.split("="))
+                .forEach(pair -> main.addInitialProperty(pair[0], pair[1]));
+        Map.of(
+                        "enabled",
+                        "true",
+                        "keyStore",
+                        store(),
+                        "keystorePassword",
+                        PASSWORD,
+                        "trustStore",
+                        store(),
+                        "trustStorePassword",
+                        PASSWORD)
+                .forEach((key, value) -> main.addInitialProperty("camel.ssl." + key, value));
+        main.start();
+        try {
+            assertThat(clientSendsACommand()).isEqualTo(global);
+        } finally {
+            main.stop();
+        }
+    }
+
+    private static String store() {
+        return "file:" + folder.resolve("keys.p12");
+    }
+
+    private String[] service(boolean global) {
+        return new String[] {
+            "camel.cluster.redlock.nodes=rediss://127.0.0.1:" + server.getLocalPort(),
+            "camel.cluster.redlock.connect-timeout=60s",
+            "camel.cluster.redlock.use-global-ssl-context-parameters=" + global
+        };
+    }
+
+    private boolean clientSendsACommand() throws IOException {
+        try (Socket client = server.accept()) {
+            client.setSoTimeout(60_000);
+            return client.getInputStream().read() == '*';
+        } catch (SSLException | SocketException untrusted) {
+            return false;
+        }
+    }
+}
