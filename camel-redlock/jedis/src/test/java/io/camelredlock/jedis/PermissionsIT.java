@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -54,8 +55,10 @@ class PermissionsIT extends SingleNodeFixture {
     }
 
     @Test
-    void aUserWhoMayNotAskWhatTheNodeIsVotesAllTheSame() {
-        Conversation conversation = asUser("~* &* +@all -info -client -script");
+    void classicTakeoverNeedsNoInfo() {
+        Conversation conversation = asUser(
+                "~* &* +@all -info -client -script",
+                Engines.classic(Duration.ofSeconds(10)).build());
 
         assertThat(conversation.ask(acquire("job", MINE)).outcome()).isEqualTo(Outcome.GRANTED);
         assertThat(conversation.ask(release("job", MINE)).outcome()).isEqualTo(Outcome.OK);

@@ -3,6 +3,7 @@ package io.camelredlock.jedis.internal.data;
 
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.script.AcceptedFingerprints;
 import io.camelredlock.jedis.internal.script.ClusterId;
 import io.camelredlock.jedis.internal.script.MaintenanceCalls;
 import io.camelredlock.jedis.internal.script.NodeSettings;
@@ -16,20 +17,26 @@ import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * What the clients of one node tell each other of themselves by way of it, as far as that is not refused by its configuration
- * (S-N3): their takeover, as a classic one does not wait for holders that rely on it; and their nodes, if they name the cluster
- * themselves, so that the name does not change with the nodes. For the thread of the node; what it found is read by all.
+ * Compares this member's settings with those that the other members record on a node, where the fingerprint does not cover them
+ * (S-N3): the takeover mode, the list of nodes under a given {@code clusterId}, and whether they mix ttls (S-N5). Used by the node's
+ * thread; any thread may read the remark.
  */
 public final class PeerSettings {
 
     private static final String TAKEOVER = "takeover ";
+
+    /** Precedes the takeover mode of a member that mixes ttls. A mode without it reveals a member that does not, such as one of 0.1.0. */
+    private static final String MIXED = "mixed-ttl ";
+
     private static final String NODES = "nodes ";
     private static final Duration SHORTEST_PERIOD = Duration.ofSeconds(1);
 
-    /** So many times a client may miss its turn before it is forgotten. */
+    /** The node forgets the settings of a member that has missed this many periods. */
     private static final int REMEMBERED_PERIODS = 6;
 
     private final MaintenanceCalls scripts;
+    private final AcceptedFingerprints fingerprints;
+    private final boolean mixesTtl;
     private final TroubleLog trouble;
     private final List<String> ours;
     private final List<String> accepted;
@@ -39,7 +46,9 @@ public final class PeerSettings {
     private boolean isBegun;
     private volatile String remark = "";
 
-    public PeerSettings(NodeSettings settings, TroubleLog trouble) {
+    public PeerSettings(NodeSettings settings, AcceptedFingerprints fingerprints, TroubleLog trouble) {
+        this.fingerprints = fingerprints;
+        this.mixesTtl = settings.engine().mixedTtl();
         this.scripts = new MaintenanceCalls(settings.keys());
         this.trouble = trouble;
         this.ours = new ArrayList<>(
@@ -51,11 +60,11 @@ public final class PeerSettings {
                     NODES + String.join(",", ClusterId.names(settings.jedis().previousNodes())));
         }
         this.isWanted = !settings.jedis().proxy();
-        Duration half = settings.engine().longestMaxTtl().dividedBy(2);
+        Duration half = settings.engine().maxTtl().dividedBy(2);
         this.periodNanos = (half.compareTo(SHORTEST_PERIOD) > 0 ? half : SHORTEST_PERIOD).toNanos();
     }
 
-    /** In what they differ; empty if they do not. */
+    /** How the members differ; empty if they agree. */
     public String remark() {
         return remark;
     }
@@ -64,16 +73,28 @@ public final class PeerSettings {
         return isWanted && (!isBegun || nowNanos - nextNanos >= 0);
     }
 
-    /** Notes what we say, and reads what the others do. False if the node refused it. */
+    /** A member that mixes ttls has to know the others before its first command, which a node with a shorter ttl would refuse. */
+    public void lookBeforeVoting(NodeConnection connection, long nowNanos) {
+        if (isWanted && mixesTtl && !look(connection, nowNanos)) {
+            isBegun = false; // The regular check repeats it and reports the refusal.
+        }
+    }
+
+    /** Records this member's settings and reads those of the others. Returns false if the node refused. */
     public boolean look(NodeConnection connection, long nowNanos) {
         isBegun = true;
         nextNanos = nowNanos + periodNanos;
-        connection.sendCommand(scripts.exchangeSettings(ours, REMEMBERED_PERIODS * periodNanos / 1_000_000));
+        List<String> recorded = ours.stream()
+                .map(note -> mixesTtl && note.startsWith(TAKEOVER) ? MIXED + note : note)
+                .toList();
+        connection.sendCommand(scripts.exchangeSettings(recorded, REMEMBERED_PERIODS * periodNanos / 1_000_000));
         connection.flush();
         Object reply = connection.read();
-        List<String> others = ScriptReply.of(reply)
-                .rest()
-                .lines()
+        List<String> all = ScriptReply.of(reply).rest().lines().toList();
+        fingerprints.allowRaise(!all.isEmpty() && all.stream().noneMatch(note -> note.startsWith(TAKEOVER)));
+        List<String> others = all.stream()
+                .map(note -> note.replace(MIXED, ""))
+                .distinct()
                 .filter(note -> !ours.contains(note) && !accepted.contains(note))
                 .toList();
         String takeovers =
@@ -87,20 +108,20 @@ public final class PeerSettings {
             trouble.mention(takeovers, nowNanos);
         }
         if (!lists.isEmpty()) {
-            trouble.mentionOnce(lists); // which may be as it should be
+            trouble.mentionOnce(lists); // The lists may name the same servers, so one warning is enough.
         }
         return !(reply instanceof JedisDataException);
     }
 
     private String difference(String about, List<String> others, String advice) {
-        String elsewhere = said(about, others);
+        String elsewhere = values(about, others);
         return elsewhere.isEmpty()
                 ? ""
-                : "its clients differ in " + about.strip() + ": here " + said(about, ours) + ", elsewhere " + elsewhere
-                        + "; " + advice;
+                : "its clients differ in " + about.strip() + ": here " + values(about, ours) + ", elsewhere "
+                        + elsewhere + "; " + advice;
     }
 
-    private static String said(String about, List<String> notes) {
+    private static String values(String about, List<String> notes) {
         return notes.stream()
                 .filter(note -> note.startsWith(about))
                 .map(note -> note.substring(about.length()))

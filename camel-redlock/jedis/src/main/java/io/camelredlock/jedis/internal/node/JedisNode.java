@@ -61,7 +61,7 @@ public final class JedisNode implements Node {
         this.subscriptions = new Subscriptions(name(), handshake, callbacks, settings, queue);
         this.trouble = new TroubleLog("Node " + name(), "gives no vote", "votes again");
         ScriptCalls scripts = new ScriptCalls(settings);
-        this.peers = new PeerSettings(settings, trouble);
+        this.peers = new PeerSettings(settings, scripts.fingerprints(), trouble);
         GrantCheck grants = new GrantCheck(trouble, settings.checkPeriodNanos());
         Patience patience =
                 new Patience(settings.nodeTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(settings.readTimeoutMillis()));

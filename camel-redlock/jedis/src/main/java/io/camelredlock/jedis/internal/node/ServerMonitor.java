@@ -161,6 +161,7 @@ final class ServerMonitor {
                 isSuspect = !collectEvidence().mayVote();
                 timer.stop();
             }
+            parts.peers().lookBeforeVoting(connection, parts.now());
             data.blindSpot().ifPresent(parts.trouble()::mentionOnce);
             parts.queue().become(NodeState.VOTING);
         }

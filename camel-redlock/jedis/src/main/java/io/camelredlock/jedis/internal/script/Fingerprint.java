@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What all clients of a cluster must agree on (S-N3). It is kept on every node and compared in every script that grants.
+ * The settings that all members must share (S-N3). Every node stores them, and every script that grants compares them.
  *
  * @param clusterId names the list of nodes
  * @param scheme version of keys and scripts
@@ -21,8 +21,8 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
     private static final int FIRST_SCHEME = 1;
 
     /**
-     * The version of keys and scripts that this code speaks. To be raised when members of the release before could not go on with what
-     * this one writes, or the reverse; the two must still understand each other while members are replaced one by one.
+     * The version of keys and scripts. Raise it when the previous release cannot use the keys that this one writes, or the reverse.
+     * The two must still work side by side during a rolling upgrade.
      */
     static final int SCHEME = FIRST_SCHEME;
 
@@ -33,6 +33,10 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
             "; a clusterId that is not set follows from nodes as written, so localhost and 127.0.0.1 make two: write the"
                     + " same addresses in every client or set the same clusterId; only if the list of nodes is being changed,"
                     + " set previousNodes";
+
+    private static final String TTL_ADVICE =
+            "; set the same maxTtl in all members, and to change it set previousMaxTtl. Without"
+                    + " maxTtl, ttls of 5 to 20 s mix, but none may exceed that of a member that runs 0.1.0, sets maxTtl or is strict";
 
     public static Optional<Fingerprint> parse(String text) {
         Matcher parts = TEXT.matcher(text);
@@ -50,24 +54,24 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
         }
     }
 
-    /** This one, and what members of the release before say, if its keys and scripts were of an earlier version. */
+    /** This fingerprint and, if there is an earlier scheme, that of the previous release. */
     Stream<Fingerprint> withPreviousScheme() {
         Fingerprint previous = new Fingerprint(clusterId, scheme - 1, maxTtlMillis, driftFactor);
         return scheme > FIRST_SCHEME ? Stream.of(this, previous) : Stream.of(this);
     }
 
-    /** As it is kept on the nodes. */
+    /** The form that the nodes store. */
     public String text() {
         return clusterId + "|" + scheme + "|" + maxTtlMillis + "|" + driftFactor;
     }
 
-    /** In words, what a node that keeps {@code theirs} does not agree on. */
+    /** Explains to an operator why a node that stores {@code theirs} refuses this member. */
     public String differencesTo(String theirs) {
         return parse(theirs)
                 .map(other -> "this node serves a cluster with " + String.join(", ", differences(other))
                         + "; all its clients must agree, and what it keeps expires when nobody uses it for 3 maxTtl"
                         + (clusterId.equals(other.clusterId) ? "" : CLUSTER_ADVICE)
-                        + (maxTtlMillis == other.maxTtlMillis ? "" : "; to change its maxTtl set previousMaxTtl")
+                        + (maxTtlMillis == other.maxTtlMillis ? "" : TTL_ADVICE)
                         + (scheme == other.scheme ? "" : "; to upgrade its members leave out no release between"))
                 .orElse("this node keeps a configuration that this version cannot read");
     }

@@ -10,8 +10,6 @@ import io.camelredlock.core.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.args.Rawable;
 
@@ -30,7 +28,7 @@ public final class ScriptCalls {
     private final int keysEach;
     private final List<String> nodeKeys;
     private final boolean showsData;
-    private final Rawable fingerprintText;
+    private final AcceptedFingerprints fingerprints;
     private final Rawable longest;
 
     public ScriptCalls(NodeSettings settings) {
@@ -41,11 +39,12 @@ public final class ScriptCalls {
         this.keysEach = settings.keepsMeta() ? 2 : 1;
         this.nodeKeys = nodeKeys(settings);
         this.showsData = nodeKeys.contains(keys.marker());
-        this.fingerprintText =
-                Argument.of(Stream.concat(Stream.of(settings.fingerprint()), settings.otherFingerprints().stream())
-                        .map(Fingerprint::text)
-                        .collect(Collectors.joining("\n")));
+        this.fingerprints = new AcceptedFingerprints(settings);
         this.longest = Argument.of(settings.engine().longestMaxTtl().toMillis());
+    }
+
+    public AcceptedFingerprints fingerprints() {
+        return fingerprints;
     }
 
     /** Calls the general script of the command's verb. */
@@ -84,7 +83,7 @@ public final class ScriptCalls {
             arguments.add(wakes(first));
         } else {
             nodeKeys.forEach(key -> arguments.add(Argument.of(key)));
-            arguments.add(fingerprintText).add(longest).add(Argument.of(first.ttlMillis()));
+            arguments.add(fingerprints.argument()).add(longest).add(Argument.of(first.ttlMillis()));
             arguments
                     .add(Argument.of(first.member()))
                     .add(keepMillis(first.resources().get(0)));
@@ -139,7 +138,7 @@ public final class ScriptCalls {
         List<String> all = keysOf(command);
         arguments.add(Argument.of(all.size()));
         all.forEach(key -> arguments.add(Argument.of(key)));
-        arguments.add(fingerprintText);
+        arguments.add(fingerprints.argument());
         if (command.verb() == Verb.STAND) {
             return arguments
                     .add(wakes(command))

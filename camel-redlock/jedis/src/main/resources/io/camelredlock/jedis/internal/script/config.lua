@@ -1,19 +1,42 @@
 -- Checks and renews the fingerprint of the cluster that the node serves (S-N3).
 --
--- ARGV    1 accepted fingerprints, one a line: ours, then those that other members use during a change
+-- ARGV    1 accepted fingerprints, one a line: ours, then those that other members use during a change. A member that mixes ttls
+--           (S-N5) adds three numbers to ours, each after a tab: its maxTtl, and the shortest and the longest that it accepts
 
-local function isServed(stored)
-  return not stored or stored == ARGV[1] or string.find('\n' .. ARGV[1] .. '\n', '\n' .. stored .. '\n', 1, true)
+local ours, ownMaxTtl = string.match(ARGV[1], '^([^\t\n]*)\t?(%d*)')
+
+-- Returns maxTtl and drift factor of a fingerprint that differs from ours only by a maxTtl that we accept.
+local function mixed(stored)
+  if stored and stored ~= ours and ownMaxTtl ~= '' then
+    local shortest, longest = string.match(ARGV[1], '\t%d+\t(%d+)\t(%d+)')
+    local cluster, maxTtl, drift = string.match(stored, '^(.*|)(%d+)|([^|]*)$')
+    if cluster and cluster .. ownMaxTtl .. '|' .. drift == ours and maxTtl - shortest >= 0 and longest - maxTtl >= 0 then
+      return tonumber(maxTtl), tonumber(drift)
+    end
+  end
 end
 
--- Keeps our fingerprint alive. One that we only accept expires after the last member that uses it.
+local function isServed(stored)
+  return not stored or stored == ours or mixed(stored) or string.find(ARGV[1] .. '\n', '\n' .. stored .. '\n', 1, true)
+end
+
+-- A member with a longer maxTtl overlooks larger steps of the node's clock than our deadline allows for (S-T4). Beside such a member
+-- the node keeps our grants longer by the difference.
+local function padded(ttl, stored)
+  local maxTtl, drift = mixed(stored)
+  return maxTtl and string.format('%.0f', ttl + math.ceil(math.max(maxTtl - ownMaxTtl, 0) * drift / 2)) or ttl
+end
+
+-- Keeps our fingerprint alive. One that we only accept expires after the last member that uses it. With mixed ttls, no lease outlasts
+-- the fingerprint or its maxTtl, so the node refuses every member that would not wait for that lease.
 local function serve(config, stored, longest)
-  if config and call('PTTL', config) < 2 * longest then
-    local ours = string.match(ARGV[1], '[^\n]*')
-    if stored == ours then
-      call('PEXPIRE', config, 3 * longest)
-    elseif not stored then
-      call('SET', config, ours, 'PX', 3 * longest)
-    end
+  if not config then
+    return
+  end
+  local own, maxTtl, left = tonumber(ownMaxTtl) or longest, mixed(stored), call('PTTL', config)
+  if not stored or maxTtl and math.min(maxTtl, left) < own then
+    call('SET', config, ours, 'PX', 3 * own)
+  elseif stored == ours and left < 2 * own then
+    call('PEXPIRE', config, 3 * own)
   end
 end

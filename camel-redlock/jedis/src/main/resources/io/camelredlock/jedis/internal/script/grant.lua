@@ -3,7 +3,7 @@
 -- ARGV    5 token  6 ttl, ms  7 member; then for each resource a number (its proposal or floor) and how long its meta
 --           hash outlives the grant, ms (0: for ever)
 
-local token, ttl = ARGV[5], ARGV[6]
+local token = ARGV[5]
 local counters = {}
 
 local function number(i)
@@ -51,7 +51,7 @@ end
 -- before anything else is written, as that takes no memory: Redis lets a script go on that has begun to write, even if its memory is
 -- full.
 local function grant(word, renewed)
-  local texts = ''
+  local texts, ttl = '', padded(ARGV[6], theirs)
   for i = 1, count do
     local counter, own, left = renewed(i), KEYS[1 + (i - 1) * stride], ttl
     if counter and values[i] then

@@ -8,7 +8,7 @@
 --         The verdict ALONE marks a rare case: nothing was written for that lease, and the client sends it to the general script.
 
 local HOUR = 3600000
-local longest, ttl, member = ARGV[2] + 0, ARGV[3], ARGV[4]
+local longest, member = ARGV[2] + 0, ARGV[4]
 local count = (#ARGV - 5) / 2
 local config, found = KEYS[2 * count + 1], marker(KEYS[2 * count + 2])
 local theirs = call('GET', config)
@@ -17,6 +17,7 @@ if not isServed(theirs) then
 end
 
 local try, tonumber, type = redis.pcall, tonumber, type -- an error is a table, so that a key of a foreign type fails one lease only
+local ttl = padded(ARGV[3], theirs)
 local ends = string.format('%.0f', now + ttl)
 local highestCounter = (now + 24 * HOUR) * 1024 -- S-F1
 local lines = ''
