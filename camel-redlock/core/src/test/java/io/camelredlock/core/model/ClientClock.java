@@ -44,6 +44,20 @@ public final class ClientClock implements Ticker, Scheduler {
         return wrapped;
     }
 
+    /** Runs the task periodically until the process is killed. */
+    void repeat(Runnable task, long periodNanos) {
+        time.background(
+                () -> {
+                    if (!isPaused()) {
+                        run(task);
+                    }
+                    if (!isKilled()) {
+                        repeat(task, periodNanos);
+                    }
+                },
+                isPaused() ? pausedUntil - time.nanos() : periodNanos);
+    }
+
     /** Something from outside reaches the process: at once, or when its pause is over. */
     public void receive(Runnable message) {
         if (isPaused()) {
@@ -54,6 +68,7 @@ public final class ClientClock implements Ticker, Scheduler {
     }
 
     private void run(Runnable task) {
+        boolean wasRunning = running;
         steps++;
         running = true;
         try {
@@ -61,7 +76,7 @@ public final class ClientClock implements Ticker, Scheduler {
         } catch (Exhaustion.NoMemory | Exhaustion.Broken simulated) {
             // ends what this thread was about to do, and no more
         } finally {
-            running = false;
+            running = wasRunning;
             steps++;
         }
     }

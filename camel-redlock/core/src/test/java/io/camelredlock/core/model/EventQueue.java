@@ -2,19 +2,21 @@
 package io.camelredlock.core.model;
 
 import io.camelredlock.core.Scheduler;
-import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
- * What is due when, in the order of time and, at the same time, of coming. An array from the last to the next: most of what comes
- * is a message that is due before almost everything else, so little has to move, less than in a heap.
+ * Events by due time, and in the order of arrival at equal times. A linked ring: most events are messages that are due before nearly
+ * all others, or time-outs that get cancelled, and both take a few steps.
  */
 final class EventQueue {
 
-    /** One thing to happen. */
-    final class Event implements Scheduler.Timer {
+    /** One scheduled task. */
+    static final class Event implements Scheduler.Timer {
         private final long due;
         private final Runnable task;
         private final boolean background;
+        private Event previous = this;
+        private Event next = this;
 
         private Event(long due, Runnable task, boolean background) {
             this.due = due;
@@ -32,43 +34,50 @@ final class EventQueue {
 
         @Override
         public void cancel() {
-            int place = size - 1;
-            while (place >= 0 && events[place] != this) {
-                place--;
-            }
-            if (place >= 0) {
-                System.arraycopy(events, place + 1, events, place, --size - place);
-            }
+            previous.next = next;
+            next.previous = previous;
+            previous = this;
+            next = this;
         }
     }
 
-    private Event[] events = new Event[64];
-    private int size;
+    private final Event end = new Event(Long.MAX_VALUE, () -> {}, true);
+    /** The last event for each power of two of the delay. The next one with a similar delay belongs near it. */
+    private final Event[] hints = new Event[Long.SIZE + 1];
 
-    Event add(long due, Runnable task, boolean background) {
-        if (size == events.length) {
-            events = Arrays.copyOf(events, 2 * size);
+    Event add(long now, long delay, Runnable task, boolean background) {
+        long due = now + delay;
+        int magnitude = Long.numberOfLeadingZeros(delay);
+        Event hint = hints[magnitude];
+        Event after = hint == null || hint.next == hint ? end.next : hint;
+        while (after.previous != end && after.previous.due > due) {
+            after = after.previous;
+        }
+        while (after != end && after.due <= due) {
+            after = after.next;
         }
         Event event = new Event(due, task, background);
-        int place = size++;
-        while (place > 0 && events[place - 1].due <= due) {
-            events[place] = events[--place];
-        }
-        events[place] = event;
+        event.previous = after.previous;
+        event.next = after;
+        after.previous.next = event;
+        after.previous = event;
+        hints[magnitude] = event;
         return event;
     }
 
-    /** Whether something is due by then. */
     boolean isDue(long until) {
-        return size > 0 && events[size - 1].due <= until;
+        return end.next.due <= until;
     }
 
-    /** What is due first. */
     Event remove() {
-        return events[--size];
+        Event first = end.next;
+        first.cancel();
+        return first;
     }
 
     long inForeground() {
-        return Arrays.stream(events, 0, size).filter(event -> !event.background).count();
+        return Stream.iterate(end.next, event -> event != end, event -> event.next)
+                .filter(event -> !event.background)
+                .count();
     }
 }

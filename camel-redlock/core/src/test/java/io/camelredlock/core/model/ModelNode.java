@@ -7,60 +7,79 @@ import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.Mandate;
 import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Outcome;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
-import io.camelredlock.core.internal.takeover.Incarnations;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** One client's connection to a {@link ModelServer}: first in first out, with its delays and faults. */
 public final class ModelNode implements Node {
 
-    /** A release that the server may not have received, and until when it makes sense. */
-    private record Owed(Command command, long untilNanos) {}
-
     private final VirtualTime time;
     private final ClientClock client;
-    private final ModelServer server;
+    private final ModelWire wire;
+    private final String name;
+    private final ModelMarker marker = new ModelMarker();
     private final int number;
     private final Set<Resource> watched = new HashSet<>();
     private final List<Call> outstanding = new ArrayList<>();
     private final Map<Call, Runnable> late = new HashMap<>();
-    private final List<Owed> owed = new ArrayList<>();
-    private final Queue<Runnable> frozen = new ArrayDeque<>();
-    private LongSupplier delayNanos = () -> 200_000;
-    private Incarnation marked = Incarnation.UNKNOWN;
-    private long lastArrival;
-    private long lastReply;
-    private int connection;
+    private final OwedReleases owed = new OwedReleases();
+
+    private ModelServer server;
+    private ModelRoute route = ModelRoute.DIRECT;
+
+    private long padMillis;
+    private int moves;
     private boolean down;
-    private boolean isFrozen;
-    private boolean repliesLost;
     private boolean knowsClock;
-    private boolean left;
-    private NodeListener listener = new Deaf();
+
+    private NodeListener listener = new DeafListener();
 
     public ModelNode(VirtualTime time, ClientClock client, ModelServer server) {
         this.time = time;
         this.client = client;
         this.server = server;
+        this.name = server.name();
+        this.wire = new ModelWire(time, client);
         this.number = server.attach(this);
     }
 
     public ModelServer server() {
         return server;
+    }
+
+    public ModelRoute route() {
+        return route;
+    }
+
+    void route(ModelRoute value) {
+        route = value;
+    }
+
+    /** Hangs up and connects to this server. */
+    void connect(ModelServer next) {
+        down(true);
+        wire.thaw();
+        moves++;
+        server.detach(this);
+        server = next;
+        server.attach(this);
+        down(false);
+        check();
     }
 
     /** How long a message takes each way. */
@@ -70,7 +89,7 @@ public final class ModelNode implements Node {
     }
 
     public void delay(LongSupplier eachWayNanos) {
-        delayNanos = eachWayNanos;
+        wire.delay(eachWayNanos);
     }
 
     /** Not connected; what was under way is answered as failed, executed or not. */
@@ -78,13 +97,10 @@ public final class ModelNode implements Node {
         boolean back = down && !value;
         down = value;
         if (back) {
-            owed.stream()
-                    .filter(release -> release.untilNanos() - client.nanos() > 0)
-                    .forEach(release -> server.execute(release.command())); // S-C3: before anything else
-            owed.clear();
+            owed.sendTo(server, client.nanos());
             client.receive(() -> listener.available(this));
         } else if (value) {
-            connection++;
+            wire.disconnect();
             List<Call> lost = List.copyOf(outstanding);
             outstanding.clear();
             late.clear();
@@ -94,41 +110,42 @@ public final class ModelNode implements Node {
 
     /** The next connection: what is still under way on the last one may arrive behind what is sent from now on. */
     public void forgetOrder() {
-        lastArrival = 0;
+        wire.forgetOrder();
     }
 
     private void fail(Call call) {
-        owe(call);
+        owed.addIfRelease(call.command(), client.nanos());
         call.answer(Answer.failed("connection lost: down"));
     }
 
-    private void owe(Call call) {
-        if (call.command().verb().isRelease()) {
-            Command release = call.command();
-            owed.add(new Owed(release, client.nanos() + release.ttlMillis() * 1_000_000));
-        }
+    /** Keeps keys longer beside members with the longest ttl, because those tolerate larger clock steps (S-N5). */
+    public void padKeys(RedlockOptions own) {
+        padMillis = (long)
+                (own.driftFactor() * own.longestMaxTtl().minus(own.maxTtl()).toMillis() / 2);
+    }
+
+    private Command padded(Command sent) {
+        long ttl = sent.ttlMillis() + padMillis;
+        return new Command(sent.verb(), sent.resources(), sent.tokens(), ttl, sent.fences(), sent.member());
     }
 
     /** Answers nothing, executes everything when thawed. */
     public void freeze() {
-        isFrozen = true;
+        wire.freeze();
     }
 
     public void thaw() {
-        isFrozen = false;
-        while (!frozen.isEmpty()) {
-            frozen.remove().run();
-        }
+        wire.thaw();
     }
 
     /** Executes commands, but the answers do not arrive. */
     public void loseReplies(boolean value) {
-        repliesLost = value;
+        wire.loseReplies(value);
     }
 
     @Override
     public String name() {
-        return server.name();
+        return name;
     }
 
     @Override
@@ -139,19 +156,22 @@ public final class ModelNode implements Node {
     @Override
     public Optional<Answer> submit(Call call) {
         if (down) {
-            owe(call);
+            owed.addIfRelease(call.command(), client.nanos());
             return Optional.of(Answer.failed("not connected: down"));
+        }
+        Mandate mandate = route.mandate();
+        if (mandate == null && !call.command().verb().isRelease()) {
+            return Optional.of(Answer.failed("no mandate"));
         }
         call.begin();
         outstanding.add(call);
-        long sentNanos = client.nanos();
-        send(() -> execute(call, sentNanos));
+        wire.send(new Request(call, mandate == null ? Mandate.PERMANENT : mandate));
         return Optional.empty();
     }
 
     /** The process ended: nothing is told to it any more. */
     public void leave() {
-        left = true;
+
         server.detach(this);
     }
 
@@ -169,98 +189,29 @@ public final class ModelNode implements Node {
         return knowsClock;
     }
 
-    /** Something arrives at the server, behind what was sent before. */
-    private void send(Runnable message) {
-        lastArrival = Math.max(lastArrival, time.nanos() + delayNanos.getAsLong());
-        time.schedule(() -> arrive(message), lastArrival - time.nanos());
-    }
-
-    private void arrive(Runnable message) {
-        if (isFrozen) {
-            frozen.add(message);
-        } else {
-            message.run();
-        }
-    }
-
-    private void execute(Call call, long sentNanos) {
-        Answer answer = server.execute(call.command());
-        reply(() -> {
-            if (outstanding.remove(call)) {
-                Runnable note = late.isEmpty() ? null : late.remove(call);
-                if (note != null && answer.outcome() == Outcome.GRANTED) {
-                    note.run();
-                }
-                call.answer(answer.withEvidence(received(answer.evidence(), sentNanos)));
-            }
-        });
-    }
-
-    private void reply(Runnable message) {
-        int sentOn = connection;
-        lastReply = Math.max(lastReply, time.nanos() + delayNanos.getAsLong());
-        if (!repliesLost) {
-            time.schedule(
-                    () -> {
-                        if (sentOn == connection) {
-                            client.receive(message);
-                        }
-                    },
-                    lastReply - time.nanos());
-        }
-    }
-
-    /** When the reply was read; a marker that is missing or another's is written anew (S-T2). */
-    private Evidence received(Evidence shown, long sentNanos) {
-        Incarnation incarnation = shown.incarnation();
-        if (!incarnation.equals(marked) && Incarnations.isMarked(incarnation)) {
-            marked = incarnation;
-        } else if (!incarnation.equals(marked) && Incarnations.isKnown(incarnation) && !down) {
-            String random = "m" + time.nanos() + "-" + number;
-            send(() -> server.mark(incarnation, random));
-        }
-        knowsClock |= client.nanos() - sentNanos < 1_000_000;
-        ClockSample clock = new ClockSample(shown.clock().nodeMillis(), sentNanos, client.nanos());
-        return new Evidence(incarnation, clock, shown.vanished(), shown.neverClean());
-    }
-
     /** Looks at the server from time to time, unasked. */
     public void checkEvery(Duration period) {
-        time.background(
-                () -> {
-                    client.receive(this::check);
-                    if (!left) {
-                        checkEvery(period);
-                    }
-                },
-                period.toNanos());
+        client.repeat(this::check, period.toNanos());
     }
 
     private void check() {
-        if (!down) {
-            long sentNanos = client.nanos();
-            send(() -> {
-                Evidence shown = server.check();
-                reply(() -> listener.observed(this, received(shown, sentNanos)));
-            });
+        Mandate mandate = route.mandate();
+        if (!down && mandate != null) {
+            wire.send(new Request(null, mandate));
         }
     }
 
-    public void hear(Resource resource) {
-        if (!down && !isFrozen && watched.contains(resource)) {
-            tellLater(() -> listener.released(this, resource));
+    void hear(Resource resource) {
+        if (!down && !wire.isFrozen() && watched.contains(resource)) {
+            wire.publish(() -> listener.released(this, resource));
         }
-    }
-
-    private void tellLater(Runnable message) {
-        time.schedule(() -> client.receive(message), delayNanos.getAsLong());
     }
 
     @Override
     public void watch(Resource resource) {
         watched.add(resource);
         if (!down) {
-            tellLater(() -> listener.watching(this, resource));
+            wire.publish(() -> listener.watching(this, resource));
         }
     }
 
@@ -279,15 +230,67 @@ public final class ModelNode implements Node {
         down = true;
     }
 
-    /** Before anybody listens. */
-    private static final class Deaf implements NodeListener {
-        @Override
-        public void available(Node node) {}
+    /** A command, or without one a periodic check, bound to the server and mandate that it was sent with. */
+    private final class Request implements Runnable {
+        private final @Nullable Call call;
+        private final ModelServer target = server;
+        private final int sentAfterMoves = moves;
+        private final long sentNanos = client.nanos();
+        private Mandate mandate;
+
+        Request(@Nullable Call call, Mandate mandate) {
+            this.call = call;
+            this.mandate = mandate;
+        }
 
         @Override
-        public void released(Node node, Resource resource) {}
+        public void run() {
+            String code =
+                    target.redirect(call == null ? List.of() : call.command().resources());
+            mandate = target.wasPromoted() ? route.onPromotedServer(mandate) : mandate;
+            if (!code.isEmpty()) {
+                wire.reply(() -> refused(code));
+            } else if (call == null) {
+                Evidence shown = target.check();
+                wire.reply(() -> checked(shown));
+            } else {
+                Answer answer = target.execute(padMillis == 0 ? call.command() : padded(call.command()));
+                wire.reply(() -> answered(call, answer));
+            }
+        }
 
-        @Override
-        public void watching(Node node, Resource resource) {}
+        private void refused(String code) {
+            if (call != null && outstanding.remove(call)) {
+                call.answer(Answer.failed(code));
+            }
+            route.redirected(code);
+        }
+
+        private void checked(Evidence shown) {
+            if (sentAfterMoves == moves) {
+                listener.observed(ModelNode.this, received(shown));
+            }
+        }
+
+        private void answered(Call sent, Answer answer) {
+            if (outstanding.remove(sent)) {
+                Runnable note = late.isEmpty() ? null : late.remove(sent);
+                if (note != null && answer.outcome() == Outcome.GRANTED) {
+                    note.run();
+                }
+                sent.answer(answer.withEvidence(received(answer.evidence())));
+            }
+        }
+
+        private Evidence received(Evidence shown) {
+            Incarnation incarnation = marker.inEpoch(shown.incarnation(), route.epoch());
+            if (marker.needsWriting(incarnation) && !down && route.mayMark()) {
+                String random = "m" + time.nanos() + "-" + number;
+                wire.send(() -> target.mark(incarnation, random));
+            }
+            knowsClock |= client.nanos() - sentNanos < 1_000_000;
+            ClockSample clock = new ClockSample(shown.clock().nodeMillis(), sentNanos, client.nanos());
+            return new Evidence(incarnation, clock, shown.vanished(), shown.neverClean(), mandate);
+        }
     }
 }

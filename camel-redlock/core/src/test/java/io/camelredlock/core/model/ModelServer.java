@@ -17,10 +17,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Redis master as far as the engine can tell: what the scripts do, in memory and virtual time, with a clock of its own and a
- * memory it can lose. Kept honest by running the same commands against a real one. Not safe for use by several threads.
+ * A Redis master as far as the engine can tell: what the scripts do, in data and virtual time, with a clock of its own and a
+ * data it can lose. Kept honest by running the same commands against a real one. Not safe for use by several threads.
  */
 public final class ModelServer {
+
+    /** The error of a replica: MOVED in a cluster, READONLY elsewhere. */
+    static final String MOVED = "MOVED";
+
+    static final String ASK = "ASK";
 
     private final VirtualTime time;
     private final String name;
@@ -40,15 +45,24 @@ public final class ModelServer {
     private boolean showsMemory = true;
     private Runnable whenExecuted = () -> {};
     private List<Token> minted = List.of();
+    private boolean isReplica;
+    private boolean wasPromoted;
+    private boolean migrating;
+    private Incarnation shown = Incarnation.UNKNOWN;
     private long heals;
     private long waits;
 
     /** Empty, with a marker that says it has been so for long. */
     public ModelServer(VirtualTime time, String name) {
+        this(time, name, 0);
+    }
+
+    private ModelServer(VirtualTime time, String name, int firstRun) {
+        this.run = firstRun;
         this.time = time;
         this.name = name;
         restart();
-        store.mark("0:" + runId() + ":" + replicationId() + ":0");
+        store.mark("0:" + runId + ":" + replicationId + ":0");
     }
 
     public String name() {
@@ -77,14 +91,6 @@ public final class ModelServer {
     /** What its clock shows. */
     public long nowMillis() {
         return time.wallMillis() + steppedMillis;
-    }
-
-    public String runId() {
-        return runId;
-    }
-
-    public String replicationId() {
-        return replicationId;
     }
 
     /** Forgets everything, as a restart without persistence does. */
@@ -118,6 +124,49 @@ public final class ModelServer {
     public void replaceData() {
         replicationId = name + "-data" + ++replication;
         store = snapshot == null ? new ModelStore() : snapshot.copy();
+    }
+
+    ModelServer newReplica() {
+        ModelServer replica = new ModelServer(time, name, 1_000_000);
+        replica.longestMillis = longestMillis;
+        replica.replicate(this);
+        return replica;
+    }
+
+    /** Copies the master's data, and its clock error too: a group with a wrong clock stays one wrong node. */
+    void replicate(ModelServer master) {
+        isReplica = true;
+        store = master.store.copy();
+        steppedMillis = master.steppedMillis;
+    }
+
+    void promote() {
+        if (isReplica) {
+            isReplica = false;
+            wasPromoted = true;
+            replicationId = name + "-data" + ++replication;
+        }
+    }
+
+    public boolean isReplica() {
+        return isReplica;
+    }
+
+    boolean wasPromoted() {
+        return wasPromoted;
+    }
+
+    /** While its slot migrates, a cluster node answers ASK for keys that it does not have. */
+    public void migrating(boolean value) {
+        migrating = value;
+    }
+
+    /** The error code that refuses a command on these resources; empty if the server executes it. */
+    String redirect(List<Resource> resources) {
+        if (isReplica) {
+            return MOVED;
+        }
+        return migrating && !resources.stream().allMatch(this::isHeld) ? ASK : "";
     }
 
     /** What had expired is gone for good, also if the clock is set back. */
@@ -198,15 +247,15 @@ public final class ModelServer {
 
     /** Replaces the marker if it still is the expected one, for the server and data the writer took this for (S-T2). */
     public void mark(Incarnation seen, String random) {
-        if (store.marker().equals(seen.marker())) {
+        if (!isReplica && store.marker().equals(seen.marker())) {
             store.mark(random + ":" + seen.runId() + ":" + seen.replicationId() + ":" + nowMillis());
         }
     }
 
     /** Who it is, and what its clock shows, without a command. */
     public Evidence check() {
-        Incarnation shown =
-                new Incarnation(store.marker(), showsMemory ? runId() : "", showsMemory ? replicationId() : "");
+        Incarnation now = new Incarnation(store.marker(), showsMemory ? runId : "", showsMemory ? replicationId : "");
+        shown = now.equals(shown) ? shown : now; // the same object is faster to compare
         return new Evidence(shown, new ClockSample(nowMillis(), 0, 0), false, neverClean);
     }
 
@@ -221,7 +270,7 @@ public final class ModelServer {
         }
     }
 
-    /** Runs the script of the command; the answer shows memory and clock, but not when it was sent and received. */
+    /** Runs the script of the command; the answer shows data and clock, but not when it was sent and received. */
     public Answer execute(Command command) {
         counts[command.verb().ordinal()]++;
         Evidence before = check(); // the marker is read before anything is written

@@ -26,12 +26,12 @@ public final class VirtualTime implements Ticker, Scheduler {
 
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
-        return events.add(now + delayNanos, task, false);
+        return events.add(now, delayNanos, task, false);
     }
 
     /** Like {@link #schedule}, for what goes on for ever and is no part of what is tested. */
     public void background(Runnable task, long delayNanos) {
-        events.add(now + delayNanos, task, true);
+        events.add(now, delayNanos, task, true);
     }
 
     /** Is run after every event. */

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.mutation;
 
-/** One place of the code put wrong, on purpose, and what must notice: simulation in that mode, or a test. */
+/** Deliberate bugs in the engine and in the model of its scripts. */
+@SuppressWarnings("ImmutableEnumChecker") // a record of strings
 enum Mutant {
     TOKEN_REUSED(
             "Cluster",
             "return Tokens.next(environment.random());",
             "return new Token(String.format(\"%032x\", hashCode()));",
             "CLASSIC"),
-    QUORUM_OF_HALF(
-            "Quorum", "return list.cardinality() / 2 + 1;", "return Math.max(1, list.cardinality() / 2);", "CLASSIC"),
+    QUORUM_OF_HALF("Quorum", "return list.length / 2 + 1;", "return Math.max(1, list.length / 2);", "CLASSIC"),
     NEW_LIST_ALONE_DECIDES(
             "Quorum",
-            "for (BitSet list : lists) {",
-            "for (BitSet list : lists.subList(0, 1)) {",
+            "for (int[] list : members) {",
+            "for (int[] list : new int[][] {members[0]}) {",
             "RollingChangeTest#nobodyHoldsTwiceWhileANodeIsReplaced"),
     DRIFT_IGNORED("Validity", "ttl.minus(drift).toNanos()", "ttl.toNanos()", "CLASSIC"),
     VALIDITY_FROM_THE_REPLY(
@@ -180,33 +180,13 @@ enum Mutant {
             "past = null;",
             "InterleavingTest#aLeaseThatIsOverStaysSoAndItsListenerIsToldOnce");
 
-    private final String file;
-    private final String before;
-    private final String after;
-    private final String noticedBy;
+    private final Mutation mutation;
 
-    Mutant(String file, String before, String after, String noticedBy) {
-        this.file = file;
-        this.before = before;
-        this.after = after;
-        this.noticedBy = noticedBy;
+    Mutant(String type, String before, String after, String detectedBy) {
+        mutation = new Mutation(name(), type, before, after, detectedBy);
     }
 
-    String file() {
-        return file + ".java";
-    }
-
-    /** The mode of takeover, or {@code Class#method} of the test. */
-    String noticedBy() {
-        return noticedBy;
-    }
-
-    /** The source with the mutation; fails if it has changed so that the place cannot be found any more. */
-    String mutate(String source) {
-        int at = source.indexOf(before);
-        if (at < 0 || source.indexOf(before, at + 1) >= 0) {
-            throw new IllegalStateException(file() + " must contain once: " + before);
-        }
-        return source.replace(before, after);
+    Mutation mutation() {
+        return mutation;
     }
 }

@@ -21,14 +21,11 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The simulation is worth what it finds: each {@link Mutant} of the code is compiled, loaded beside the real one, and must be
- * caught. The code itself has no switch for it.
- */
+/** Compiles each {@link Mutation}, loads it in place of the real class, and expects the simulation or a test to fail. */
 class MutantsTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(MutantsTest.class);
@@ -39,18 +36,27 @@ class MutantsTest {
     @TempDir
     private Path classes;
 
-    @ParameterizedTest
-    @EnumSource
-    void isCaught(Mutant mutant) throws Exception {
-        compile(mutant);
-
-        String noticed = noticed(mutant.noticedBy());
-
-        LOG.warn("MUTANT {} {}", mutant, noticed);
-        assertThat(noticed).as("what %s says", mutant.noticedBy()).isNotEmpty();
+    /** {@code -Dmutants=S-M} selects by a part of the name. */
+    static Stream<Mutation> mutations() {
+        List<Mutation> general =
+                Stream.of(Mutant.values()).map(Mutant::mutation).toList();
+        return Stream.of(general, FailoverMutants.IN_THE_ENGINE, FailoverMutants.IN_THE_MODEL)
+                .flatMap(List::stream)
+                .filter(mutation -> mutation.name().contains(System.getProperty("mutants", "")));
     }
 
-    private void compile(Mutant mutant) throws IOException {
+    @ParameterizedTest
+    @MethodSource("mutations")
+    void isCaught(Mutation mutant) throws Exception {
+        compile(mutant);
+
+        String noticed = noticed(mutant.detectedBy());
+
+        LOG.warn("MUTANT {} {}", mutant, noticed);
+        assertThat(noticed).as("what %s says", mutant.detectedBy()).isNotEmpty();
+    }
+
+    private void compile(Mutation mutant) throws IOException {
         Path original = original(mutant.file());
         Path source = Files.createDirectory(classes.resolve("source")).resolve(mutant.file());
         Files.writeString(source, mutant.mutate(Files.readString(original)));

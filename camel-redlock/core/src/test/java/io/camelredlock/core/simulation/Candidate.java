@@ -26,6 +26,7 @@ final class Candidate implements SimulatedClient.Work, ElectionListener {
     private long lastToken;
     private int terms;
     private boolean isTold;
+    private long announcedToken;
     private long forcedToken;
     private boolean away;
     private boolean last;
@@ -116,6 +117,7 @@ final class Candidate implements SimulatedClient.Work, ElectionListener {
 
     @Override
     public void gained(LeaderElection by) {
+        announcedToken = leadingToken();
         if (by.isLeader()) { // otherwise it is told late, and of a term that may have ended because we left
             if (isTold) {
                 process.world().referee().report(memberId() + " was not told that it had lost the leadership");
@@ -128,7 +130,10 @@ final class Candidate implements SimulatedClient.Work, ElectionListener {
     @Override
     public void lost(LeaderElection by, Loss loss) {
         isTold = false;
-        forcedToken = loss.reason() == Loss.Reason.FORCE_RELEASED ? lastToken : forcedToken;
+        // a late callback concerns the term that was announced last, not the latest term
+        if (loss.reason() == Loss.Reason.FORCE_RELEASED && leadingToken() != announcedToken) {
+            forcedToken = announcedToken;
+        }
         if (leadingToken() != lastToken) { // otherwise it is told late, when it leads again
             termIsOver();
         }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation;
 
+import io.camelredlock.core.model.ModelGroup;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@link Simulation} may have beside the faults that every schedule has. Each is drawn for one schedule in eight, from a
@@ -27,7 +30,15 @@ enum Extra {
     /** The executor for callbacks throws for a while, and listeners and metrics throw whenever they are called. */
     NO_THREADS,
     /** The random source or the timers throw once. */
-    ONE_ERROR;
+    ONE_ERROR,
+    /** Members have ttls between a quarter and the whole of the longest one. */
+    MIXED_TTL,
+    /** Each node is a Sentinel group. */
+    SENTINEL,
+    /** The nodes are the three cells of a Redis Cluster. */
+    CLUSTER,
+    /** Each node is one address that follows its master. */
+    ADDRESS;
 
     private static final int ONE_IN = 8;
 
@@ -41,5 +52,13 @@ enum Extra {
             }
         }
         return drawn;
+    }
+
+    /** The first topology among the extras, or null for independent servers. */
+    static ModelGroup.@Nullable Kind topology(Set<Extra> extras) {
+        return Stream.of(ModelGroup.Kind.values())
+                .filter(kind -> extras.contains(valueOf(kind.name())))
+                .findFirst()
+                .orElse(null);
     }
 }

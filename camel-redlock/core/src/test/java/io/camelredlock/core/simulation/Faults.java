@@ -22,7 +22,7 @@ final class Faults {
      * What may happen.
      *
      * @param takeover in which no fault may be outside its promise
-     * @param forget whether memory is lost
+     * @param forget whether data is lost
      * @param step whether clocks of nodes step
      */
     record Scope(Takeover takeover, boolean forget, boolean step) {}
@@ -39,6 +39,7 @@ final class Faults {
 
     private Consumer<SimulatedClient> crash = client -> {};
     private List<SimulatedClient> clients = List.of();
+    private int stretch;
     private long ttlMillis;
     private long windowNanos;
     private long quietUntil;
@@ -57,6 +58,7 @@ final class Faults {
     void begin(List<SimulatedClient> live, RedlockOptions options, Consumer<SimulatedClient> ending) {
         crash = ending;
         clients = live;
+        stretch = stretch(options);
         ttlMillis = options.ttl().toMillis();
         windowNanos = Allowance.longestHold(options).toNanos();
         plan();
@@ -65,13 +67,18 @@ final class Faults {
         }
     }
 
+    /** By how much a schedule and its faults are slowed down for the long ttls of {@code mixedTtl}. */
+    static int stretch(RedlockOptions options) {
+        return options.mixedTtl() ? 7 : 1;
+    }
+
     /** How long no process may start: who starts right after a step cannot know of it (S-T4). */
     long quietNanos() {
         return quietUntil - time.nanos();
     }
 
     private void plan() {
-        time.schedule(this::any, between(20, 600));
+        time.schedule(this::any, stretch * between(20, 600));
     }
 
     /** Nothing goes wrong any more. */
@@ -85,7 +92,7 @@ final class Faults {
         }
         ModelServer server = servers.get(random.nextInt(servers.size()));
         if (scope.forget() && random.nextInt(5) == 0) {
-            memory(server);
+            data(server);
         } else {
             network(server);
         }
@@ -108,7 +115,7 @@ final class Faults {
             figures.count(Figure.HIT_SCHEDULES);
         }
         if (scope.forget()) {
-            memory(server);
+            data(server);
         } else {
             network(server);
         }
@@ -120,7 +127,7 @@ final class Faults {
         }
         SimulatedClient client = clients.get(random.nextInt(clients.size()));
         ModelNode link = client.links().get(random.nextInt(client.links().size()));
-        long until = between(20, 2_000);
+        long until = stretch * between(20, 2_000);
         switch (count(Figure.NODE_FROZEN, Figure.PROCESS_CRASHED)) {
             case NODE_FROZEN -> everywhere(server, ModelNode::freeze, ModelNode::thaw, until);
             case NODE_CUT_OFF -> everywhere(server, each -> each.down(true), each -> each.down(false), until);
@@ -134,7 +141,7 @@ final class Faults {
     }
 
     /** Something happens to what the server remembers, or to its clock. */
-    private void memory(ModelServer server) {
+    private void data(ModelServer server) {
         if (scope.step() && random.nextInt(3) == 0) {
             step(server);
             return;
@@ -185,7 +192,7 @@ final class Faults {
                 switch (random.nextInt(3)) {
                     case 0 -> Duration.ofHours(1).toMillis();
                     case 1 -> random.nextLong(2 * ttlMillis);
-                    default -> random.nextLong(20);
+                    default -> random.nextLong(20L * stretch);
                 };
         server.stepClock(Duration.ofMillis(random.nextBoolean() ? millis : -millis));
         figures.count(Figure.CLOCK_STEPPED);

@@ -33,6 +33,12 @@ public final class Figures {
         NO_THREADS,
         ONE_ERROR,
         FORCED_RELEASE,
+        FAILED_OVER,
+        MASTER_NAMED_AGAIN,
+        SENTINEL_RESTARTED,
+        SLOT_MIGRATED,
+        ADDRESS_MOVED,
+        CLIENT_MISINFORMED,
         NODE_RESTARTED_EMPTY,
         NODE_RESTARTED,
         NODE_REWOUND,
@@ -46,8 +52,8 @@ public final class Figures {
             return compareTo(NODE_FROZEN) >= 0;
         }
 
-        /** Whether memory is lost, or a clock lies. */
-        boolean isOfMemory() {
+        /** Whether data is lost, or a clock lies. */
+        boolean losesData() {
             return compareTo(NODE_RESTARTED_EMPTY) >= 0;
         }
     }

@@ -82,7 +82,8 @@ final class LockUser implements SimulatedClient.Work {
         process.ask(
                         "an adoption",
                         Duration.ZERO,
-                        () -> process.redlock().adoptAsync(handover, as -> as.autoExtend(random.nextBoolean())))
+                        () -> process.redlock()
+                                .adoptAsync(handover, as -> as.ttl(ttl).autoExtend(random.nextBoolean())))
                 .whenComplete((lease, failure) -> {
                     world.figures().count(failure == null ? Figure.ADOPTIONS : Figure.REFUSED_ADOPTIONS);
                     if (failure == null) {
@@ -152,7 +153,8 @@ final class LockUser implements SimulatedClient.Work {
 
     private Duration asLongOrShorter() {
         long shorter = random.nextLong(ttl.toMillis() * (extendsOften ? 8 : 5) / 10);
-        return random.nextBoolean() ? ttl : ttl.minusMillis(shorter);
+        long least = 5 * (process.redlock().options().drift().toMillis() + 1);
+        return random.nextBoolean() ? ttl : Duration.ofMillis(Math.max(least, ttl.toMillis() - shorter));
     }
 
     @Override

@@ -5,11 +5,13 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a schedule: a quorum of nodes is well from now on, everybody gives back what it holds and wants to hold once more.
@@ -27,20 +29,23 @@ final class Recovery {
     private final long patienceNanos;
 
     /** {@code clients}: those who live. */
-    Recovery(SimulatedClient.World world, List<SimulatedClient> clients, RedlockOptions options) {
+    Recovery(SimulatedClient.World world, List<SimulatedClient> clients, Duration patience) {
         this.world = world;
         this.clients = List.copyOf(clients);
-        this.patienceNanos = longestWait(options).toNanos();
+        this.patienceNanos = patience.toNanos();
     }
 
     /**
      * A message of the past or a process that wakes can come 3 ttl late, and what it leaves on the nodes lives for {@code maxTtl}.
      * Then a new holder may have to wait for as long as an earlier one may hold, but not in classic.
      */
-    static Duration longestWait(RedlockOptions options) {
+    static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
         Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : Allowance.longestHold(options);
-        return leftOver.plus(takeover).plus(ATTEMPTS);
+        Duration lag = topology == ModelGroup.Kind.ADDRESS
+                ? options.longestMaxTtl().plus(ModelGroup.ADDRESS_LAG)
+                : Duration.ZERO;
+        return leftOver.plus(takeover).plus(lag).plus(ATTEMPTS);
     }
 
     /**

@@ -129,7 +129,7 @@ public final class Referee {
         this.watchNanos = watchNanos;
     }
 
-    /** These are all nodes, and they keep their memory and right clocks: whoever holds must have a quorum of keys on them. */
+    /** These are all nodes, and they keep their data and right clocks: whoever holds must have a quorum of keys on them. */
     public void believe(List<ModelServer> servers) {
         witnesses = servers;
     }

@@ -72,6 +72,9 @@ final class SimulatedClient {
                 .toList();
         links.forEach(link -> {
             link.delay(this::shortDelay);
+            if (options.mixedTtl()) {
+                link.padKeys(options);
+            }
             link.checkEvery(options.maxTtl().dividedBy(4));
         });
         redlock = new Redlock(links, options, environment());

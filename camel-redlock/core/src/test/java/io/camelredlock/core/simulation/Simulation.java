@@ -6,17 +6,20 @@ import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One schedule: a few processes contend for one lock while nodes, links and processes fail at random, all drawn from one seed.
@@ -47,23 +50,26 @@ final class Simulation {
     private final SimulatedClient.World world;
     private final boolean clocksStep;
     private final long wallOffMillis;
+    private final ModelGroup.@Nullable Kind topology;
+    private @Nullable Failovers failovers;
     private int joined;
     private boolean recovering;
 
     private Simulation(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
         random = new SplittableRandom(seed);
         extraRandom = new SplittableRandom(~seed);
-        Duration ttl = Duration.ofMillis(random.nextInt(3) == 0 ? 1_000 + random.nextInt(2_000) : 1_000);
-        builder = RedlockOptions.builder()
-                .ttl(ttl)
-                .maxTtl(random.nextInt(4) == 0 ? ttl.multipliedBy(5).dividedBy(4) : ttl)
-                .takeover(takeover);
+        boolean byDefault = extras.contains(Extra.MIXED_TTL) && takeover != Takeover.STRICT && random.nextBoolean();
+        Duration ttl = byDefault ? RedlockOptions.LONGEST_MIXED_TTL : drawTtl(extras);
+        builder = RedlockOptions.builder().ttl(ttl).takeover(takeover);
+        if (!byDefault) {
+            builder.maxTtl(random.nextInt(4) == 0 ? ttl.multipliedBy(5).dividedBy(4) : ttl);
+        }
         options = builder.build();
-        int nodes = 1 + 2 * random.nextInt(3) + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
-        servers = IntStream.rangeClosed(1, nodes)
-                .mapToObj(number -> new ModelServer(time, "node-" + number))
-                .toList();
-        clocksStep = nodesForget && random.nextBoolean();
+        topology = nodesForget ? Extra.topology(extras) : null;
+        servers = drawServers(extras);
+        // a client cannot detect a step on a server that it is not connected to, and S-D3 trusts the age of a marker
+        boolean mayStep = topology == null || takeover == Takeover.STRICT && topology != ModelGroup.Kind.ADDRESS;
+        clocksStep = nodesForget && random.nextBoolean() && mayStep;
         long waitNanos = takeover == Takeover.CLASSIC
                 ? 0
                 : Allowance.longestHold(options).toNanos();
@@ -73,7 +79,7 @@ final class Simulation {
         }
         faults = new Faults(new Faults.Scope(takeover, nodesForget, clocksStep), random, time, servers, figures);
         Post post = new Post(time, random, clients, ttl);
-        Answers answers = new Answers(Recovery.longestWait(options));
+        Answers answers = new Answers(Recovery.longestWait(options, null));
         world = new SimulatedClient.World(time, random, servers, referee, figures, post, answers, extras);
         extraFaults = new ExtraFaults(world, extraRandom, clients, ttl);
         wallOffMillis = switch (random.nextInt(4)) {
@@ -83,7 +89,21 @@ final class Simulation {
         };
     }
 
-    /** {@code nodesForget}: whether nodes may lose their memory and step their clocks. */
+    private Duration drawTtl(Set<Extra> extras) {
+        if (extras.contains(Extra.MIXED_TTL)) {
+            return Duration.ofMillis(2_000 + random.nextInt(1_000));
+        }
+        return Duration.ofMillis(random.nextInt(3) == 0 ? 1_000 + random.nextInt(2_000) : 1_000);
+    }
+
+    private List<ModelServer> drawServers(Set<Extra> extras) {
+        int nodes = 1 + 2 * random.nextInt(3) + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
+        return Arrays.asList(IntStream.rangeClosed(1, topology == ModelGroup.Kind.CLUSTER ? 3 : nodes)
+                .mapToObj(number -> new ModelServer(time, "node-" + number))
+                .toArray(ModelServer[]::new));
+    }
+
+    /** {@code nodesForget}: whether nodes may lose their data and step their clocks. */
     static Result run(long seed, Takeover takeover, boolean nodesForget) {
         return run(seed, takeover, nodesForget, Extra.draw(seed, EXTRAS));
     }
@@ -97,13 +117,17 @@ final class Simulation {
         time.afterEach(referee::look);
         servers.forEach(server -> server.longest(options.maxTtl()));
         extraFaults.begin(clocksStep);
+        if (topology != null) {
+            failovers = new Failovers(world, topology, clients, Allowance.longestHold(options));
+            failovers.begin();
+        }
         int count = 2 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             join(client -> new LockUser(client, locks()));
         }
         joinOthers();
         faults.begin(clients, options, this::crash);
-        time.pass(LENGTH);
+        time.pass(LENGTH.multipliedBy(Faults.stretch(options)));
         recover();
         servers.forEach(server -> figures.add(Figure.HEALS, server.heals()));
         figures.add(Figure.WAITS, servers.get(0).waits());
@@ -134,7 +158,10 @@ final class Simulation {
         recovering = true;
         faults.end();
         extraFaults.end();
-        Recovery recovery = new Recovery(world, clients, options);
+        if (failovers != null) {
+            failovers.end();
+        }
+        Recovery recovery = new Recovery(world, clients, Recovery.longestWait(options, topology));
         if (clocksStep) { // nodes whose clocks differ may all be needed
             extraFaults.repairCounters();
         }
@@ -152,9 +179,19 @@ final class Simulation {
             return;
         }
         Duration wallOff = Duration.ofMillis(random.nextLong(-wallOffMillis, wallOffMillis + 1));
+        if (world.extras().contains(Extra.MIXED_TTL)) {
+            Duration ttl = options.ttl().multipliedBy(random.nextInt(1, 5)).dividedBy(4);
+            builder.ttl(ttl);
+            if (!options.mixedTtl()) {
+                builder.maxTtl(random.nextBoolean() ? ttl : options.maxTtl()).previousMaxTtl(options.maxTtl());
+            }
+        }
         RedlockOptions own = builder.memberId("m" + ++joined).build();
         SimulatedClient client = new SimulatedClient(world, own, wallOff, working);
         clients.add(client);
+        if (failovers != null) {
+            failovers.route(client);
+        }
         client.work().begin();
     }
 

@@ -83,7 +83,12 @@ class SimulationTest {
                 case NO_THREADS -> isDrawn(Extra.NO_THREADS);
                 case ONE_ERROR -> isDrawn(Extra.ONE_ERROR);
                 case FORCED_RELEASE -> isDrawn(Extra.OPERATOR);
-                default -> nodesForget || !figure.isOfMemory();
+                case FAILED_OVER, MASTER_NAMED_AGAIN -> has(Figure.SENTINEL_RESTARTED) || has(Figure.SLOT_MIGRATED);
+                case SENTINEL_RESTARTED -> nodesForget && isDrawn(Extra.SENTINEL);
+                case SLOT_MIGRATED -> nodesForget && isDrawn(Extra.CLUSTER);
+                case ADDRESS_MOVED -> nodesForget && isDrawn(Extra.ADDRESS);
+                case CLIENT_MISINFORMED -> has(Figure.FAILED_OVER) || has(Figure.ADDRESS_MOVED);
+                default -> nodesForget || !figure.losesData();
             };
         }
     }
@@ -107,7 +112,8 @@ class SimulationTest {
                     : Simulation.run(SEED + i, mode.takeover, mode.nodesForget, EXTRAS);
             if (!result.violations().isEmpty()) {
                 violations.add("-Dsimulation.mode=" + mode + " -Dsimulation.schedules=1 -Dsimulation.seed=" + (SEED + i)
-                        + " shows it again: " + result.violations());
+                        + " shows it again: "
+                        + result.violations().stream().limit(5).toList());
             }
             faults[i] = (int) result.figures().faults();
             terms[i] = (int) result.figures().of(Figure.TERMS);

@@ -8,10 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Something small of which every possible course of events is looked at: breadth first, each state once. A state is a row of
- * bytes; states that differ only in the names of nodes or clients may be mapped to one.
- */
+/** Visits every reachable state of a small model, breadth first. A state is a row of bytes. */
 abstract class ExhaustiveModel {
 
     private final Map<String, Integer> depths = new HashMap<>();
@@ -19,18 +16,18 @@ abstract class ExhaustiveModel {
     private int depth;
     private boolean violated;
 
-    /** Where it begins. */
+    /** The initial state. */
     abstract byte[] start();
 
-    /** Gives each state that one event leads to from this one to {@link #to}, and tells of a {@link #violation}. */
+    /** Passes each successor of the state to {@link #to}, and reports any {@link #violation}. */
     abstract void expand(byte[] state);
 
-    /** The one that stands for all states that differ from it in names only. */
+    /** Maps all states that differ only in the names of nodes or clients to one. */
     byte[] canonical(byte[] state) {
         return state;
     }
 
-    /** Looks at every reachable state, or stops at the first violation. */
+    /** Visits all states, or stops at the first violation. */
     final boolean findsViolation() {
         visit(start());
         while (!open.isEmpty() && !violated) {
@@ -45,12 +42,12 @@ abstract class ExhaustiveModel {
         violated = true;
     }
 
-    /** How many states were seen. */
+    /** The number of states visited. */
     final int states() {
         return depths.size();
     }
 
-    /** How many events led to the last of them; to a violation there is no shorter way. */
+    /** The number of events on the shortest path to the last state. */
     final int depth() {
         return depth;
     }

@@ -22,7 +22,7 @@ final class FencingModel extends ExhaustiveModel {
         NO_SECOND_ROUND,
         /** A node forgets its counter. */
         FORGETFUL_NODE,
-        /** Who adopts goes on with the giver's token. */
+        /** The adopter keeps the giver's token. */
         ADOPTED_TOKEN
     }
 

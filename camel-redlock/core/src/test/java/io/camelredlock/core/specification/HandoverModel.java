@@ -134,7 +134,7 @@ final class HandoverModel extends LeaseModel {
         return counted;
     }
 
-    /** A node that did not count for the giver does not count for who adopts. */
+    /** A node that did not count for the giver does not count for the adopter. */
     private boolean counts(byte[] state, int client, int node) {
         boolean full = client == TAKER || seat(state, GIVER, node, MEMBER) == FULL;
         return full && seat(state, client, node, VOTE) == AGREED;

@@ -5,14 +5,14 @@ import java.util.Arrays;
 
 /**
  * Clients that each acquire one resource once, keep it by rounds of extension and lose it, at nodes that may forget the keys;
- * messages take any time or never arrive, and all clocks of clients tick together. What is the same in {@link TakeoverModel}
+ * messages take any time or never arrive, and all clocks of clients tick together. The common part of {@link TakeoverModel}
  * and {@link HandoverModel}.
  *
  * <p>A round's deadline is its start and {@code ttl} ticks; events within one tick come in any order.
  */
 abstract class LeaseModel extends ExhaustiveModel {
 
-    /** What a client is at. */
+    /** The phases of a client. */
     static final int IDLE = 0;
 
     static final int ASKING = 1;
@@ -20,7 +20,7 @@ abstract class LeaseModel extends ExhaustiveModel {
     static final int HELD = 3;
     static final int OVER = 4;
 
-    /** Fields of a client: what it is at, ticks until its deadline, ticks it must still wait, ticks its round is good for. */
+    /** Fields of a client: its phase, ticks until its deadline, ticks it must still wait, ticks its round is good for. */
     static final int PHASE = 0;
 
     static final int LEFT = 1;
@@ -174,7 +174,7 @@ abstract class LeaseModel extends ExhaustiveModel {
         return agreed;
     }
 
-    /** How long a lease is good for that comes of a round which is good for so long. */
+    /** The validity of a lease, given the validity left to its round. */
     int deadline(int round) {
         return round;
     }
@@ -182,7 +182,7 @@ abstract class LeaseModel extends ExhaustiveModel {
     /** The node has or gets the keys for so long. */
     void keep(byte[] next, int node, int ticks) {}
 
-    /** The client holds from now on; if somebody else does as well, that is what must never be. */
+    /** The client begins to hold. A second holder is a violation. */
     final void hold(byte[] next, int client) {
         client(next, client, PHASE, HELD);
         for (int other = 0; other < clients; other++) {
@@ -192,7 +192,7 @@ abstract class LeaseModel extends ExhaustiveModel {
         }
     }
 
-    /** By will or because its deadline passed; it never comes back. */
+    /** Ends the lease for good, by release or expiry. */
     void over(byte[] next, int client) {
         Arrays.fill(next, client * CLIENT, (client + 1) * CLIENT, (byte) 0);
         client(next, client, PHASE, OVER);
@@ -229,10 +229,10 @@ abstract class LeaseModel extends ExhaustiveModel {
     /** A tick of the nodes. */
     void passed(byte[] next) {}
 
-    /** This client and those after it do the same. */
+    /** The first of the clients that behave alike. */
     abstract int firstAlike();
 
-    /** Names mean nothing: the rows of nodes are put in order, and of clients that do the same the order is chosen. */
+    /** Sorts the nodes, and the clients that behave alike. */
     @Override
     final byte[] canonical(byte[] state) {
         byte[] one = sorted(state);

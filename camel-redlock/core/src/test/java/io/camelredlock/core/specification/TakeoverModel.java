@@ -26,7 +26,7 @@ final class TakeoverModel extends LeaseModel {
     }
 
     // Fields of a node, in ticks: what the key has left, when its grant ends, when a vanished one would have ended,
-    // and how long until its memory and its clock can have hidden nothing.
+    // and how long until its data and its clock can have hidden nothing.
     private static final int KEY = 1;
     private static final int END = 2;
     private static final int VANISHED = 3;
@@ -46,7 +46,7 @@ final class TakeoverModel extends LeaseModel {
         this.faultsLeft = blank(0).length;
     }
 
-    /** How often a key, memory or clock is lost; in {@code strict} keys alone, and without bound unless said. */
+    /** How often a key, data set or clock is lost; in {@code strict} keys alone, and without bound unless said. */
     TakeoverModel faults(int number) {
         faults = number;
         return this;
@@ -203,7 +203,7 @@ final class TakeoverModel extends LeaseModel {
         return takeover == Takeover.STRICT ? full : Math.min(full, worths[quorum - 1]);
     }
 
-    /** S-H: where nobody is, and not to be counted before a round that begins later. */
+    /** S-H: heals a free node, which counts only after a later round. */
     private void heal(byte[] state, int client, int node) {
         boolean free = node(state, node, OWNER) == 0;
         boolean lost = seat(state, client, node, MEMBER) == NONE && (free || owns(state, client, node));
@@ -222,7 +222,7 @@ final class TakeoverModel extends LeaseModel {
         }
     }
 
-    /** Comes whenever it comes; that a client crashed and none was sent is one of the courses. */
+    /** A release arrives at any time, or never. */
     private void release(byte[] state, int client, int node) {
         if (takeover == Takeover.GUARDED && is(state, client, OVER) && owns(state, client, node)) {
             to(state, next -> {
@@ -259,7 +259,7 @@ final class TakeoverModel extends LeaseModel {
         node(next, node, KEY, 0);
     }
 
-    /** The memory is gone, or the clock stepped beyond all that is in it; either can be told for as long as it matters. */
+    /** The node loses its data, or its clock steps past all expiries. Clients can detect both for one ttl. */
     private void forget(byte[] next, int node, int sign) {
         lose(next, node);
         node(next, node, END, 0);

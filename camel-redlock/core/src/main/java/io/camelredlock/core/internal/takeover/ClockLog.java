@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells an operator that a node's clock stepped, and by how much, or that looks at it were too far apart or took too long to know,
- * at most once a minute; and that it is wrong, or right again. Not safe for use by several threads.
+ * Logs problems with one node's clock: steps and gaps at most once a minute, a wrong time when it begins and ends. Not
+ * thread-safe.
  */
 public final class ClockLog {
 
@@ -18,36 +18,36 @@ public final class ClockLog {
 
     private final String node;
     private final long leastNanos;
-    private ClockSample told = ClockSample.NONE;
-    private boolean toldWrong;
+    private ClockSample logged = ClockSample.NONE;
+    private boolean loggedWrong;
 
-    /** Of the node of this name; a clock that did not certainly move by more than {@code least} is not said to have stepped. */
+    /** Only a movement of more than {@code least} is reported as a step. */
     public ClockLog(String node, Duration least) {
         this.node = node;
         this.leastNanos = least.toNanos();
     }
 
-    /** Between these two looks the clocks are not known to have stayed together; what was told, if anything. */
+    /** Reports that the clock may have moved between two samples. Returns the message if it was logged. */
     public Optional<String> parted(ClockSample before, ClockSample seen) {
-        boolean isQuiet = told.nodeMillis() != 0 && seen.receivedNanos() - told.receivedNanos() < QUIET_NANOS;
+        boolean isQuiet = logged.nodeMillis() != 0 && seen.receivedNanos() - logged.receivedNanos() < QUIET_NANOS;
         if (isQuiet || before.nodeMillis() == 0) {
             return Optional.empty();
         }
-        told = seen;
-        return Optional.of(tell(before, seen));
+        logged = seen;
+        return Optional.of(log(before, seen));
     }
 
-    /** The clock is wrong, as the complaint says, or it is right; told only when that changes. */
+    /** Logs when the clock becomes wrong or right again. */
     void compared(boolean isWrong, String complaint) {
-        if (isWrong && !toldWrong) {
+        if (isWrong && !loggedWrong) {
             LOG.warn("Node {} takes no part in new locks: {}. Correct its clock", node, complaint);
-        } else if (!isWrong && toldWrong) {
+        } else if (!isWrong && loggedWrong) {
             LOG.info("Node {} takes part in new locks again: its clock is right", node);
         }
-        toldWrong = isWrong;
+        loggedWrong = isWrong;
     }
 
-    private String tell(ClockSample before, ClockSample seen) {
+    private String log(ClockSample before, ClockSample seen) {
         long gapMillis = (seen.receivedNanos() - before.receivedNanos()) / 1_000_000;
         long forward = ClockSamples.leastAheadNanos(seen) - ClockSamples.mostAheadNanos(before);
         long backward = ClockSamples.leastAheadNanos(before) - ClockSamples.mostAheadNanos(seen);

@@ -3,22 +3,22 @@ package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.ClockSample;
 
-/** How far a node's clock was ahead of ours when it was read, and whether it was read fast enough to tell (S-T4). Stateless. */
+/** Bounds the offset between a node's clock and ours (S-T4). Stateless. */
 public final class ClockSamples {
 
     private ClockSamples() {}
 
-    /** How far the node's clock was ahead of ours at the most; of no meaning but in comparison. */
+    /** The upper bound of the offset. Only differences between offsets are meaningful. */
     public static long mostAheadNanos(ClockSample sample) {
         return sample.nodeMillis() * 1_000_000 - sample.sentNanos();
     }
 
-    /** The same, at the least. */
+    /** The lower bound of the offset. */
     public static long leastAheadNanos(ClockSample sample) {
         return sample.nodeMillis() * 1_000_000 - sample.receivedNanos();
     }
 
-    /** Whether the sample shows the node's time, and took no longer than that. */
+    /** Whether the sample has the node's time and took at most {@code slowestNanos}. */
     public static boolean isWithin(ClockSample sample, long slowestNanos) {
         return sample.nodeMillis() > 0 && sample.tookNanos() <= slowestNanos;
     }

@@ -2,23 +2,26 @@
 package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.ClockSample;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Watches a node's clock against our own (S-T4): how far the two moved apart within the time a holder may trust its lease.
- * Looks are kept by slices of that time, so that many of them cost no more than a few. A clock that steps and steps back
- * between two looks goes unseen, so looks must follow each other closely. Not safe for use by several threads.
+ * Detects that a node's clock moved against ours within the length of a lease (S-T4). A step that is undone between two
+ * samples is invisible, so a long gap counts as a step. Samples are merged into slices of time to keep the cost constant.
+ * Not thread-safe.
  */
 public final class ClockSkewDetector {
 
     private static final int SLICES = 8;
 
-    /** What the looks of one slice say: the node is at most {@code highest} and at least {@code lowest} ahead of us. */
-    private record Slice(long fromNanos, long highest, long lowest) {
+    /** The bounds of the node's offset during one slice. */
+    private static final class Slice {
+        private final long fromNanos;
+        private long highest = Long.MIN_VALUE;
+        private long lowest = Long.MAX_VALUE;
 
-        Slice with(long high, long low) {
-            return new Slice(fromNanos, Math.max(highest, high), Math.min(lowest, low));
+        Slice(long fromNanos) {
+            this.fromNanos = fromNanos;
         }
     }
 
@@ -26,15 +29,17 @@ public final class ClockSkewDetector {
     private final long slowestNanos;
     private final long toleranceNanos;
     private final long longestGapNanos;
-    private final Deque<Slice> slices = new ArrayDeque<>();
+    private final List<Slice> slices = new ArrayList<>();
 
     private boolean movedUnseen;
     private long lastNanos;
 
     /**
-     * {@code windowNanos}: the longest time a lease may be trusted; {@code slowestNanos}: how long a look may take, which is
-     * half of what the clocks may move apart in that time, so that two looks at clocks that did not move never exceed it;
-     * {@code longestGapNanos}: how far two looks may lie apart.
+     * Creates a detector without samples.
+     *
+     * @param windowNanos the length of the longest lease
+     * @param slowestNanos the longest usable round trip: half the tolerance, so that two slow samples never look like a step
+     * @param longestGapNanos the longest time between two samples
      */
     ClockSkewDetector(long windowNanos, long slowestNanos, long longestGapNanos) {
         this.windowNanos = windowNanos;
@@ -43,15 +48,15 @@ public final class ClockSkewDetector {
         this.longestGapNanos = longestGapNanos;
     }
 
-    /** Whether the look was quick enough to tell that the clocks stayed together. */
+    /** Whether the round trip was fast enough to prove a steady clock. */
     boolean isUsable(ClockSample sample) {
         return ClockSamples.isWithin(sample, slowestNanos);
     }
 
     /**
-     * Takes a look into account. One that took too long can only show that the clocks did not stay together.
+     * Records a sample. A slow sample can prove a step, but never a steady clock.
      *
-     * @return false if they did not, or may not have: they are compared anew from here on
+     * @return false if the clock moved or may have moved
      */
     boolean observe(ClockSample sample) {
         if (sample.nodeMillis() == 0) {
@@ -60,7 +65,7 @@ public final class ClockSkewDetector {
         long high = ClockSamples.mostAheadNanos(sample);
         long low = ClockSamples.leastAheadNanos(sample);
         if (!isUsable(sample)) {
-            boolean moved = hasMovedTo(high, low); // too vague to compare later looks with, so the earlier ones stay
+            boolean moved = hasMovedTo(high, low); // too vague to compare later samples with, so the earlier ones stay
             movedUnseen |= moved;
             return !moved;
         }
@@ -73,35 +78,30 @@ public final class ClockSkewDetector {
         if (!outOfSight && !steppedBack && spread() <= toleranceNanos) {
             return true;
         }
-        slices.clear();
+        slices.clear(); // the caller distrusts the node for one window; old samples would double that
         add(sample.receivedNanos(), high, low);
         return false;
     }
 
     private void add(long nowNanos, long high, long low) {
-        Slice last = slices.peekLast();
-        if (last == null || nowNanos - last.fromNanos() > windowNanos / SLICES) {
-            slices.addLast(new Slice(nowNanos, high, low));
-        } else {
-            slices.removeLast();
-            slices.addLast(last.with(high, low));
+        if (slices.isEmpty() || nowNanos - slices.get(slices.size() - 1).fromNanos > windowNanos / SLICES) {
+            slices.add(new Slice(nowNanos));
         }
+        Slice last = slices.get(slices.size() - 1);
+        last.highest = Math.max(last.highest, high);
+        last.lowest = Math.min(last.lowest, low);
     }
 
-    /** Whether the node's clock must have moved beyond tolerance if it now is between so much ahead of ours. */
+    /** Whether an offset within these bounds proves a step. */
     private boolean hasMovedTo(long high, long low) {
         return slices.stream()
-                .anyMatch(slice -> low - slice.highest() > toleranceNanos || slice.lowest() - high > toleranceNanos);
+                .anyMatch(slice -> low - slice.highest > toleranceNanos || slice.lowest - high > toleranceNanos);
     }
 
-    /** All looks within the window are kept, and the last one before it. */
+    /** Keeps the slices within the window and the last one before it. */
     private void forget(long nowNanos) {
-        while (slices.size() > 1) {
-            Slice first = slices.removeFirst();
-            if (nowNanos - slices.element().fromNanos() <= windowNanos) {
-                slices.addFirst(first);
-                return;
-            }
+        while (slices.size() > 1 && nowNanos - slices.get(1).fromNanos > windowNanos) {
+            slices.remove(0);
         }
     }
 
@@ -109,8 +109,8 @@ public final class ClockSkewDetector {
         long highest = Long.MIN_VALUE;
         long lowest = Long.MAX_VALUE;
         for (Slice slice : slices) {
-            highest = Math.max(highest, slice.highest());
-            lowest = Math.min(lowest, slice.lowest());
+            highest = Math.max(highest, slice.highest);
+            lowest = Math.min(lowest, slice.lowest);
         }
         return highest - lowest;
     }

@@ -3,17 +3,17 @@ package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.Incarnation;
 
-/** Compares what a node shows of its data at different times (S-T2). Stateless. */
+/** Compares the identities that a node reports for its data (S-T2). Stateless. */
 public final class Incarnations {
 
     private Incarnations() {}
 
-    /** Whether the node told who it is: without that a change of its data would go unseen. */
+    /** Whether the node identified itself. Without that, the engine cannot detect a change of its data. */
     public static boolean isKnown(Incarnation shown) {
         return !shown.runId().isEmpty() && !shown.replicationId().isEmpty();
     }
 
-    /** Whether the marker was written for this very server and data. */
+    /** Whether the marker was written for this server and data set. */
     public static boolean isMarked(Incarnation shown) {
         String marker = shown.marker();
         int run = marker.indexOf(':') + 1;
@@ -37,12 +37,12 @@ public final class Incarnations {
         return number;
     }
 
-    /** When the marker was written, by the node's clock; to be asked only if it {@link #isMarked}. */
+    /** When the marker was written, by the node's clock. Requires {@link #isMarked}. */
     public static long markedMillis(Incarnation shown) {
         return Long.parseLong(shown.marker().substring(shown.marker().lastIndexOf(':') + 1));
     }
 
-    /** Whether a later look shows the same data: also when the marker that was missing has been written since. */
+    /** Whether both identify the same data. Writing a missing marker changes nothing. */
     public static boolean isContinuedBy(Incarnation before, Incarnation later) {
         boolean sameServer =
                 before.runId().equals(later.runId()) && before.replicationId().equals(later.replicationId());

@@ -7,29 +7,27 @@ import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * What time it is on the nodes, as far as their answers tell, and which nodes must mint no fencing tokens because their clocks are
- * wrong (S-F1). Safe for use by several threads.
+ * Estimates the nodes' time and finds the nodes whose clocks are too wrong to mint fencing tokens (S-F1). Thread-safe.
  *
- * <p>The cluster's time is the earliest that the clocks of a quorum have not passed. A node that is further ahead mints tokens
- * that the others reach only later: without it, the next token could be lower. The nodes that are not ahead always form a
- * quorum, and every quorum has a node that is not behind, so tokens grow even if all counters are lost. A node that is behind
- * does no harm until it refuses the tokens of the others.
+ * <p>The cluster's time is the earliest time that a quorum of clocks has not passed. A node that is further ahead would mint
+ * tokens that the others reach only later. The remaining nodes always form a quorum, and every quorum contains a node that
+ * is not behind, so tokens grow even if all counters are lost. A node that is behind is harmless until it refuses the
+ * others' tokens.
  *
- * <p>Our own clock is only a first guess, until the clocks of a quorum have been seen: it may be wrong, too, and must not decide
- * which of two nodes is. From then on a clock that was not seen yet counts as the earliest: a node may seem to be ahead until the
- * others have answered, but one that is ahead does not seem right.
+ * <p>Our wall clock may be wrong too, so it serves only until a quorum has answered. After that an unknown clock counts as
+ * the earliest: a right clock may briefly seem ahead, but a clock that is ahead never seems right.
  */
 public final class NodeClocks {
 
     private static final long UNKNOWN = Long.MIN_VALUE;
     private static final long MILLI = 1_000_000;
-    /** Times of nodes are read in milliseconds: smaller changes say nothing. */
+    /** Nodes report whole milliseconds, so smaller changes are noise. */
     private static final long NOISE_MILLIS = 2;
 
     /** A node refuses counters that are further ahead of its clock. */
     private static final long LONGEST_LEAD_MILLIS = 86_400_000;
 
-    /** What the clocks amount to, and whether enough of them are known to call one wrong. Immutable. */
+    /** The result of comparing the clocks; {@code isSure} once a quorum of them is known. */
     private record View(long timeMillis, boolean isSure, BitSet wrong) {}
 
     private final Quorum quorum;
@@ -39,7 +37,7 @@ public final class NodeClocks {
 
     private volatile View view;
 
-    /** {@code slackMillis}: how far a clock may be off. An answer that takes longer than half of it tells nothing. */
+    /** A clock may be off by {@code slackMillis}. Samples that take more than half of that are ignored. */
     public NodeClocks(Quorum quorum, long slackMillis, PassedTime time) {
         this.quorum = quorum;
         this.slackMillis = slackMillis;
@@ -51,7 +49,7 @@ public final class NodeClocks {
         this.view = new View(ownMillis(), false, new BitSet());
     }
 
-    /** Takes a look into account; whether it changed what is known. */
+    /** Records a sample and returns whether the estimate changed. */
     public boolean observe(int node, ClockSample sample) {
         if (!ClockSamples.isWithin(sample, slackMillis * MILLI / 2)) {
             return false;
@@ -68,7 +66,7 @@ public final class NodeClocks {
         return true;
     }
 
-    /** After a suspension of this machine, times that were noted before it was noticed say nothing. */
+    /** A sample from before a suspension of this machine would give a wrong offset. */
     private boolean isOutdated(ClockSample sample) {
         return time.notBehind() - sample.receivedNanos() > slackMillis * MILLI / 2;
     }
@@ -95,7 +93,7 @@ public final class NodeClocks {
         view = new View(earliest, isSure, wrong);
     }
 
-    /** A clock at the edge must not be right and wrong by turns. */
+    /** The hysteresis keeps a clock near the limit from flapping. */
     private boolean isWrong(long offMillis, boolean wasWrong) {
         long slack = wasWrong ? slackMillis / 2 : slackMillis;
         return offMillis > slack || offMillis < slack - LONGEST_LEAD_MILLIS;
@@ -122,7 +120,7 @@ public final class NodeClocks {
         return right;
     }
 
-    /** How far the node's clock is off, in words; empty if it is not, or not known. */
+    /** Describes how far the node's clock is off; empty if it is right or unknown. */
     public String complaint(int node) {
         View now = view;
         long ahead = aheadMillis.get(node);

@@ -20,10 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * What an engine knows of its nodes' data and clocks, what their grants are worth, and what operators are told of it. Safe for use
- * by several threads.
- */
+/** The histories of all nodes of an engine, and the reports that operators get about them. Thread-safe. */
 public final class NodeHistories {
 
     private static final String VOTES = "ok";
@@ -50,11 +47,11 @@ public final class NodeHistories {
         return new ClockLog(node.name(), options.slowestLook());
     }
 
-    /** Takes into account what a reply of the node shows. */
+    /** Records a reply of the node. */
     public void observe(int node, Evidence evidence) {
         Evidence shown = time.of(evidence);
         if (options.fencing() && clocks.observe(node, shown.clock())) {
-            tellWrongClocks();
+            logWrongClocks();
         }
         if (isWatching() && !shown.equals(Evidence.NONE)) {
             histories.get(node).observe(shown, time::notBehind);
@@ -65,33 +62,33 @@ public final class NodeHistories {
         return options.takeover() != Takeover.CLASSIC;
     }
 
-    private synchronized void tellWrongClocks() {
+    private synchronized void logWrongClocks() {
         for (int node = 0; node < nodes.size(); node++) {
             wrongClocks.get(node).compared(clocks.isWrong(node), clocks.complaint(node));
         }
     }
 
-    /** What a grant is worth as evidence that nobody else can hold. */
+    /** Judges whether a grant proves that no other lease relies on the node. */
     public GrantTrust judge(int node, Answer grant) {
         return isWatching() ? histories.get(node).judge(time.of(grant.evidence())) : GrantTrust.CLEAN;
     }
 
     /**
-     * The answer to a command that would make a node with a wrong clock mint a fencing token: it is not sent. Others are, as leases
-     * must be extended and released there.
+     * Refuses a command that would make a node with a wrong clock mint a fencing token. Extensions and releases still go to that
+     * node.
      */
     public Optional<Answer> refusal(int node, Command command) {
         boolean isRefused = clocks.isWrong(node) && MINTING.contains(command.verb());
         return isRefused ? Optional.of(Answer.ineligible(clocks.complaint(node))) : Optional.empty();
     }
 
-    /** What such a node is asked instead: the reply shows its clock, so that it takes part again once that is right. */
+    /** The command to send instead of a refused one. Its reply shows when the node's clock is right again. */
     public static Command look(Command refused) {
         return new Command(
                 Verb.INSPECT, refused.resources(), List.of(), refused.ttlMillis(), List.of(), refused.member());
     }
 
-    /** For each node by name {@code ok}, or why it does not vote. */
+    /** Maps the name of each node to {@code ok}, or to the reason why it does not vote. */
     public Map<String, String> conditions() {
         Map<String, String> conditions = new LinkedHashMap<>();
         IntStream.range(0, nodes.size())
@@ -113,7 +110,7 @@ public final class NodeHistories {
         return condition.equals(VOTES) && clocks.isWrong(node) ? clocks.complaint(node) : condition;
     }
 
-    /** What is known of each node now. */
+    /** The present state of each node. */
     public List<NodeReport> report() {
         return IntStream.range(0, nodes.size()).mapToObj(this::report).toList();
     }
@@ -127,7 +124,7 @@ public final class NodeHistories {
         return new NodeReport(nodes.get(node).name(), condition(node), foreseen.reason(), doubtful, remark(node));
     }
 
-    /** A clock that is behind costs time and no order, so its node votes. */
+    /** A clock that is behind cannot disorder tokens, so its node votes and only gets a remark. */
     private String remark(int node) {
         String remark = nodes.get(node).remark();
         String clock = clocks.isWrong(node) ? "" : clocks.complaint(node);

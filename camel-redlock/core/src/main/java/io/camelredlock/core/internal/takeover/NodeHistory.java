@@ -4,99 +4,106 @@ package io.camelredlock.core.internal.takeover;
 import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.Mandate;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.internal.time.Allowance;
 import io.camelredlock.core.internal.time.Validity;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * What this process has seen of one node's memory and clock, and what that makes of a grant (S-T2 to S-T4). Safe for use by
- * several threads.
- */
+/** Tracks one node's data and clock, and judges its grants by them (S-T2 to S-T4, S-D3, S-M9). Thread-safe. */
 public final class NodeHistory {
 
-    /** Clocks of nodes are read in milliseconds and trusted a little less than ours when they tell an age. */
+    /** A margin for ages that the node's clock measures instead of ours. */
     private static final long AGE_ALLOWANCE_MILLIS = 2_000;
 
     private final long windowNanos;
     private final long longestMillis;
-    private final ClockSkewDetector guard;
+    private final ClockSkewDetector skew;
     private final ClockLog log;
+    private final boolean isStrict;
     private final Predecessor predecessor = new Predecessor();
 
     private Evidence last = Evidence.NONE;
-    private ClockSample lastLook = ClockSample.NONE;
+    private ClockSample lastSample = ClockSample.NONE;
     private Incarnation known = Incarnation.UNKNOWN;
     private boolean marked;
     private long sinceNanos;
-    private long firstAgeMillis;
+    /** How long after {@link #sinceNanos} the data set is as old as the longest lease; negative if its marker was older already. */
+    private long youthNanos;
+
     private boolean old;
     private boolean vanished;
     private long vanishedNanos;
     private boolean stepped;
     private long steppedNanos;
 
-    /** {@code log} is told of a clock that did not stay with ours. */
     public NodeHistory(RedlockOptions options, ClockLog log) {
         this.log = log;
+        this.isStrict = options.takeover() == Takeover.STRICT;
         this.windowNanos = Allowance.longestHold(options).toNanos();
         this.longestMillis = options.longestMaxTtl().toMillis();
-        this.guard = new ClockSkewDetector(
+        this.skew = new ClockSkewDetector(
                 windowNanos,
                 options.slowestLook().toNanos(),
                 options.shortestMaxTtl().dividedBy(2).toNanos());
     }
 
     /**
-     * Takes into account what a reply shows; {@code now} tells the time it is seen at, not before its arrival, and is not asked
-     * for it while all is well: that clock is slow to read.
+     * Records a reply.
+     *
+     * @param now a time not before the reply arrived; read only if something changed, because that clock is slow
      */
     public synchronized void observe(Evidence shown, LongSupplier now) {
         last = shown;
-        if (Incarnations.isKnown(shown.incarnation()) && !shown.incarnation().equals(known)) {
-            remember(shown, now);
-        }
+
         if (shown.vanished()) {
             vanished = true;
             vanishedNanos = now.getAsLong();
         }
-        if (!guard.observe(shown.clock())) {
+        if (!skew.observe(shown.clock())) {
             stepped = true;
             steppedNanos = now.getAsLong();
-            log.parted(lastLook, shown.clock());
+            log.parted(lastSample, shown.clock());
         }
-        lastLook = shown.clock().nodeMillis() == 0 ? lastLook : shown.clock();
-        observeLag(shown.mandate().predecessorLag());
+        lastSample = shown.clock().nodeMillis() == 0 ? lastSample : shown.clock();
+        if (Incarnations.isKnown(shown.incarnation()) && !shown.incarnation().equals(known)) {
+            remember(shown, now);
+        }
+        if (Incarnations.isKnown(known)) {
+            observePredecessor(shown.mandate());
+        }
     }
 
-    /** The marker's age shortens the wait, unless the clock that measured the age was in doubt at that time. */
-    private void observeLag(Duration lag) {
-        if (lag.isZero() || !Incarnations.isKnown(known)) {
-            return;
+    /** With witnesses, any new incarnation may follow a master that still has a mandate. */
+    private void observePredecessor(Mandate mandate) {
+        if (!mandate.predecessorLag().isZero()) {
+            long lag = Validity.finite(mandate.predecessorLag()).toNanos();
+            predecessor.supportsLeasesUntil(sinceNanos + lag + youthNanos, Predecessor.BY_ADDRESS);
+        } else if (mandate.askedNanos().isPresent()) {
+            predecessor.supportsLeasesUntil(sinceNanos + (isStrict ? windowNanos : youthNanos), Predecessor.BY_MANDATE);
         }
-        boolean inDoubt = stepped && Math.abs(steppedNanos - sinceNanos) < windowNanos;
-        long byMarker = TimeUnit.MILLISECONDS.toNanos(longestMillis + AGE_ALLOWANCE_MILLIS - firstAgeMillis);
-        predecessor.supportsLeasesUntil(sinceNanos
-                + Validity.finite(lag).toNanos()
-                + (inDoubt ? windowNanos : Math.min(windowNanos, byMarker)));
     }
 
     private void remember(Evidence shown, LongSupplier now) {
         Incarnation incarnation = shown.incarnation();
         if (!Incarnations.isContinuedBy(known, incarnation)) {
             sinceNanos = now.getAsLong();
-            firstAgeMillis = Incarnations.isMarked(incarnation)
+            long ageMillis = Incarnations.isMarked(incarnation)
                     ? shown.clock().nodeMillis() - Incarnations.markedMillis(incarnation)
                     : 0;
-            old = firstAgeMillis > longestMillis + AGE_ALLOWANCE_MILLIS;
+            long missingMillis = longestMillis + AGE_ALLOWANCE_MILLIS - ageMillis;
+            old = missingMillis < 0;
+            boolean clockInDoubt = stepped && isWithinWindow(steppedNanos, sinceNanos);
+            youthNanos =
+                    clockInDoubt ? windowNanos : Math.min(windowNanos, TimeUnit.MILLISECONDS.toNanos(missingMillis));
         }
         known = incarnation;
         marked = Incarnations.isMarked(incarnation);
     }
 
-    /** What a grant is worth that came with this evidence, which has been {@link #observe}d. */
+    /** Judges a grant whose evidence has been passed to {@link #observe}. */
     public synchronized GrantTrust judge(Evidence shown) {
         return predecessor.limit(judgeServer(shown), shown.clock().sentNanos());
     }
@@ -108,6 +115,7 @@ public final class NodeHistory {
         }
         boolean isKnown = shown.incarnation().equals(known);
         if (isKnown ? !marked : !Incarnations.isMarked(shown.incarnation())) {
+            // not merely young: without a marker, a second loss of the data would go unnoticed
             return GrantTrust.unclean("its memory bears no valid mark yet");
         }
         if (!isKnown) {
@@ -119,7 +127,7 @@ public final class NodeHistory {
         if (stepped && isWithinWindow(steppedNanos, atNanos)) {
             return GrantTrust.unclean("its clock stepped, or was out of sight");
         }
-        if (!guard.isUsable(shown.clock())) {
+        if (!skew.isUsable(shown.clock())) {
             return GrantTrust.blurred("its answer took too long to tell whether its clock is right");
         }
         return old || !isWithinWindow(sinceNanos, atNanos)
@@ -127,12 +135,12 @@ public final class NodeHistory {
                 : GrantTrust.young(sinceNanos + windowNanos, "its memory is not known for long enough");
     }
 
-    /** What the next grant will be worth, as far as the last reply tells. */
+    /** Predicts the trust in the next grant from the last reply. */
     synchronized GrantTrust foresee() {
         return judge(new Evidence(last.incarnation(), last.clock(), false, last.neverClean()));
     }
 
-    /** How long what has been seen goes on speaking against grants. */
+    /** How long the node's grants remain in doubt. */
     synchronized long doubtfulForNanos(long nowNanos) {
         long young = old ? 0 : sinceNanos + windowNanos - nowNanos;
         long gone = vanished ? vanishedNanos + windowNanos - nowNanos : 0;

@@ -4,19 +4,22 @@ package io.camelredlock.core.internal.takeover;
 import io.camelredlock.core.internal.time.Validity;
 
 /**
- * The server that a node's present server replaced. It may still be writable, so other clients may still get its votes (S-D3). Not
- * thread-safe.
+ * The server that a node's present server replaced. It may still be writable, so other clients may still get its votes (S-D3, S-M9).
+ * Not thread-safe.
  */
 final class Predecessor {
 
-    private static final String REASON =
+    static final String BY_MANDATE = "a previous master may still have a mandate";
+    static final String BY_ADDRESS =
             "it replaced another server, which other clients may use until their address follows (see addressLag)";
 
+    private String reason = "";
     private boolean exists;
     private long endNanos;
 
     /** The end never moves back: a restart of the new server does not stop the old one. */
-    void supportsLeasesUntil(long nanos) {
+    void supportsLeasesUntil(long nanos, String why) {
+        reason = why;
         endNanos = exists ? Validity.later(endNanos, nanos) : nanos;
         exists = true;
     }
@@ -27,6 +30,6 @@ final class Predecessor {
 
     /** Lowers the trust in a grant that was requested while the predecessor could support a lease. */
     GrantTrust limit(GrantTrust trust, long sentNanos) {
-        return remainingNanos(sentNanos) > 0 ? trust.withPredecessor(endNanos, REASON) : trust;
+        return remainingNanos(sentNanos) > 0 ? trust.withPredecessor(endNanos, reason) : trust;
     }
 }

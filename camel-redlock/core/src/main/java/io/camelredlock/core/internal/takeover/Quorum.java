@@ -3,38 +3,50 @@ package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeLists;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How many nodes decide: a strict majority of the configured ones, whoever of them is reachable; while the list of nodes changes,
- * a majority of each list (S-N3), so that whoever knows only one of them meets us in it. Immutable.
- *
- * @param lists the nodes by number, in each list
+ * A strict majority of the configured nodes, reachable or not. While the list of nodes changes, it is a majority of each
+ * list (S-N3), so it overlaps the quorum of a member that knows only one list. Immutable.
  */
-public record Quorum(List<BitSet> lists) {
+public final class Quorum {
 
-    /** When nothing would be enough, or is not known ever to be. */
+    /** The time of a quorum that is never reached. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    public Quorum {
-        lists = List.copyOf(lists);
+    private final List<BitSet> lists;
+    /** The same lists as arrays, which are faster to count: the engine asks after every vote. */
+    private final int[][] members;
+
+    private final int size;
+
+    /** Takes the numbers of the nodes in each list. */
+    public Quorum(List<BitSet> lists) {
+        this.lists = List.copyOf(lists);
+        this.members = lists.stream().map(list -> list.stream().toArray()).toArray(int[][]::new);
+        BitSet all = new BitSet();
+        lists.forEach(all::or);
+        this.size = all.cardinality();
     }
 
-    /** Of one list with so many nodes. */
+    public List<BitSet> lists() {
+        return lists;
+    }
+
+    /** The quorum of one list of this size. */
     public static Quorum of(int nodes) {
         BitSet all = new BitSet();
         all.set(0, nodes);
         return new Quorum(List.of(all));
     }
 
-    /** Whether the nodes in any of these sets are enough. */
+    /** Whether the union of these sets is a quorum. */
     public boolean isReachedBy(BitSet... parts) {
-        for (BitSet list : lists) {
+        for (int[] list : members) {
             if (counted(list, parts) < needed(list)) {
                 return false;
             }
@@ -42,19 +54,19 @@ public record Quorum(List<BitSet> lists) {
         return true;
     }
 
-    /** Whether the nodes are enough for somebody who knows one of our lists alone. */
+    /** Whether the nodes are a majority of at least one list. */
     public boolean isReachedInOneListBy(BitSet nodes) {
-        return lists.stream().anyMatch(list -> counted(list, nodes) >= needed(list));
+        return Stream.of(members).anyMatch(list -> counted(list, nodes) >= needed(list));
     }
 
-    /** Whether the nodes are enough without those that are gone. */
+    /** Whether the nodes are a quorum without those that are gone. */
     public boolean isReachedWithout(BitSet gone, BitSet nodes) {
         BitSet left = (BitSet) nodes.clone();
         left.andNot(gone);
         return isReachedBy(left);
     }
 
-    /** Which lists the node is in: the sum of 1 for the first and 2 for the second. */
+    /** The lists that contain the node, as bits: 1 for the first, 2 for the second. */
     public int listsOf(int node) {
         int sum = 0;
         for (int list = 0; list < lists.size(); list++) {
@@ -63,31 +75,36 @@ public record Quorum(List<BitSet> lists) {
         return sum;
     }
 
-    private static int counted(BitSet list, BitSet... parts) {
-        BitSet nodes = new BitSet();
-        for (BitSet part : parts) {
-            nodes.or(part);
+    private static int counted(int[] list, BitSet... parts) {
+        int count = 0;
+        for (int node : list) {
+            for (BitSet part : parts) {
+                if (part.get(node)) {
+                    count++;
+                    break;
+                }
+            }
         }
-        nodes.and(list);
-        return nodes.cardinality();
+        return count;
     }
 
-    private static int needed(BitSet list) {
-        return list.cardinality() / 2 + 1;
+    private static int needed(int[] list) {
+        return list.length / 2 + 1;
     }
 
-    /** The earliest time at which the nodes are enough, given from when on each counts. */
+    /** The earliest time at which a quorum counts, given the time from which each node counts. */
     public long earliest(long[] fromByNode) {
         BitSet nodes = new BitSet();
-        int[] byTime = IntStream.range(0, fromByNode.length)
-                .boxed()
-                .sorted(Comparator.comparingLong(node -> fromByNode[node]))
-                .mapToInt(Integer::intValue)
-                .toArray();
-        for (int node : byTime) {
-            nodes.set(node);
+        long[] times = fromByNode.clone();
+        Arrays.sort(times);
+        for (long time : times) {
+            for (int node = 0; node < fromByNode.length; node++) {
+                if (fromByNode[node] == time) {
+                    nodes.set(node);
+                }
+            }
             if (isReachedBy(nodes)) {
-                return fromByNode[node];
+                return time;
             }
         }
         return NEVER;
@@ -95,16 +112,14 @@ public record Quorum(List<BitSet> lists) {
 
     /** How many nodes there are in all lists together. */
     public int nodes() {
-        BitSet all = new BitSet();
-        lists.forEach(all::or);
-        return all.cardinality();
+        return size;
     }
 
-    /** For people: what is needed. */
+    /** Describes the quorum for error messages. */
     @Override
     public String toString() {
-        List<String> parts = lists.stream()
-                .map(list -> needed(list) + " of " + list.cardinality())
+        List<String> parts = Stream.of(members)
+                .map(list -> needed(list) + " of " + list.length)
                 .toList();
         return parts.get(0) + " nodes"
                 + parts.stream()
@@ -113,7 +128,7 @@ public record Quorum(List<BitSet> lists) {
                         .collect(Collectors.joining());
     }
 
-    /** Of all lists of an engine. */
+    /** The quorum over all lists of an engine. */
     public static Quorum of(NodeLists lists) {
         List<Node> all = lists.all();
         return new Quorum(Stream.of(lists.nodes(), lists.previous())

@@ -12,17 +12,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which grants of an attempt count, and how long it must wait before it begins (S-A2, S-T5). Pure.
+ * Decides which grants of an attempt count and how long the new holder waits (S-A2, S-T5). Immutable.
  *
- * <p>Grants are given by node: what each is worth, null where there is none.
+ * <p>The arrays are indexed by node and hold null where a node did not grant.
  *
- * @param takeover the evidence that is asked for
- * @param quorum which grants are enough
- * @param waitNanos the longest time somebody may still hold
+ * @param takeover the evidence that a new holder needs
+ * @param quorum which nodes form a majority
+ * @param waitNanos the longest time for which a previous holder may still be active
  */
 public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
 
-    /** Whether so many grants are in that no other could spare the wait, or none is needed. */
+    /** Whether a quorum has granted and no outstanding vote could avoid a wait. */
     public boolean isDecided(@Nullable GrantTrust[] grants, BitSet outstanding) {
         BitSet evident = evident(grants);
         if (quorum.isReachedBy(evident, outstanding)) {
@@ -63,7 +63,7 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
         return ends;
     }
 
-    /** Whether the wait could be shorter if grants that came too slowly to tell were looked at again. */
+    /** Whether rechecking the clocks of slow nodes could shorten the wait. */
     public boolean wantsSecondLook(@Nullable GrantTrust[] grants) {
         if (takeover != Takeover.GUARDED || quorum.isReachedBy(evident(grants))) {
             return false;
@@ -74,8 +74,9 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
     }
 
     /**
-     * When the wait ends that the counted grants ask for; empty: no wait. {@code now} tells the time, which is not before the last
-     * of them had come, and is not asked for it if there is no wait: that clock is slow to read.
+     * When the takeover wait ends; empty if there is none.
+     *
+     * @param now a time not before the last grant; read only if there is a wait, because that clock is slow
      */
     public OptionalLong waitEnd(@Nullable GrantTrust[] grants, LongSupplier now) {
         if (quorum.isReachedBy(evident(grants))) {
@@ -93,7 +94,7 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
         return OptionalLong.of(end);
     }
 
-    /** When a quorum of the grants has become evident by mere age; {@code never} if that will not be. */
+    /** When a quorum of the counted grants is old enough, or {@code never}. */
     private long outgrown(@Nullable GrantTrust[] grants, BitSet counted, long nowNanos, long never) {
         long[] fromNowByNode = new long[grants.length];
         for (int node = 0; node < grants.length; node++) {

@@ -96,4 +96,15 @@ class PredecessorTest {
                 .isFalse();
         assertThat(rule(Takeover.STRICT, 3).isDecided(grants, new BitSet())).isTrue();
     }
+
+    @Test
+    void aLaterClockStepDoesNotReviveAnOldPromotion() {
+        Incarnation same = new Incarnation("a:run:data:" + (EPOCH - 90_000), "run", "data");
+        Mandate promoted = new Mandate(OptionalLong.empty(), Duration.ofMillis(LAG));
+        grant("run", 90_000, LAG, "");
+
+        history.observe(new Evidence(same, new ClockSample(EPOCH + 5_000, 0, 0), false, "", promoted), () -> 0);
+
+        assertThat(history.doubtfulForNanos(0)).isEqualTo(WINDOW * MILLI);
+    }
 }

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Environment;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Metrics;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.ModelGroup;
+import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.simulation.Claim;
+import io.camelredlock.core.simulation.Figures;
+import io.camelredlock.core.simulation.Referee;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Replicated nodes and members that want one lock, under the simulation's referee. A test directs the faults. */
+final class FailoverScene {
+
+    static final Duration MAX_TTL = Duration.ofSeconds(4);
+
+    private final VirtualTime time = new VirtualTime();
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final Referee referee = new Referee(time, new Figures(), true, MAX_TTL.toNanos(), MAX_TTL.toNanos());
+    private final List<ModelGroup> groups;
+    private int members;
+
+    FailoverScene(ModelGroup.Kind kind, int nodes) {
+        groups =
+                IntStream.range(0, nodes).mapToObj(node -> newGroup(kind, node)).toList();
+        time.afterEach(referee::look);
+    }
+
+    private ModelGroup newGroup(ModelGroup.Kind kind, int node) {
+        ModelServer server = new ModelServer(time, "node-" + node);
+        server.longest(MAX_TTL);
+        return new ModelGroup(time, kind, server);
+    }
+
+    ModelGroup group(int node) {
+        return groups.get(node);
+    }
+
+    /** Promotes the standby and tells all witnesses. The old master stays writable. */
+    void failOver(int node) {
+        List<ModelGroup> onShard = List.of(group(node));
+        onShard.forEach(ModelGroup::failOver);
+        onShard.forEach(ModelGroup::converge);
+    }
+
+    /** Lets time pass, and fails if the referee saw a violation. */
+    void pass(long millis) {
+        time.pass(Duration.ofMillis(millis));
+        assertThat(referee.violations().stream().limit(1)).isEmpty();
+    }
+
+    Contender join() {
+        return new Contender();
+    }
+
+    /** A new member that holds the lock. */
+    Contender holder() {
+        Contender holder = join().acquire(MAX_TTL);
+        pass(100);
+        assertThat(holder.holds()).isTrue();
+        return holder;
+    }
+
+    /** A new member that waits for the lock. */
+    Contender waiter() {
+        return join().acquire(MAX_TTL);
+    }
+
+    /** One member. It extends its lease for as long as it can. */
+    final class Contender {
+        private final ClientClock clock = new ClientClock(time, 1);
+        private final List<ModelNode> links = new ArrayList<>();
+        private final String name = "m" + ++members;
+        private final Redlock redlock;
+        private @Nullable Lease lease;
+
+        private Contender() {
+            RedlockOptions options = RedlockOptions.builder()
+                    .ttl(MAX_TTL)
+                    .maxTtl(MAX_TTL)
+                    .memberId(name)
+                    .build();
+            for (ModelGroup group : groups) {
+                ModelNode link = new ModelNode(time, clock, group.master().server());
+                link.checkEvery(MAX_TTL.dividedBy(4));
+                group.route(link, clock, options);
+                links.add(link);
+            }
+            redlock = new Redlock(
+                    links, options, new Environment(clock, clock, Runnable::run, random, () -> {}, Metrics.NONE));
+        }
+
+        Contender acquire(Duration ttl) {
+            LeaseRequest request = redlock.request("lock")
+                    .ttl(ttl)
+                    .timeout(LeaseRequest.FOREVER)
+                    .autoExtend(true);
+            redlock.acquireAsync(request).thenAccept(granted -> {
+                lease = granted.orElseThrow();
+                referee.granted(Claim.of(lease), clock, name);
+            });
+            return this;
+        }
+
+        boolean holds() {
+            return lease != null && lease.isValid();
+        }
+
+        ModelNode link(int node) {
+            return links.get(node);
+        }
+
+        /** From now on it hears only from these witnesses of the first node. */
+        Contender hearsOnly(Integer... witnesses) {
+            link(0).route().delayAnswers(witness -> List.of(witnesses).contains(witness) ? 0 : -1);
+            return this;
+        }
+    }
+}

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.model.ModelGroup;
+import io.camelredlock.core.model.ModelGroup.Kind;
+import io.camelredlock.core.model.ModelWitness;
+import io.camelredlock.core.simulation.scenario.FailoverScene.Contender;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Directed schedules: for each rule of replicated nodes, the situation that needs it. The referee checks every event. */
+class FailoverTest {
+
+    private static final long MILLI = 1_000_000;
+
+    private static void takesOver(FailoverScene scene, Contender next, long withinMillis) {
+        scene.pass(withinMillis);
+        assertThat(next.holds()).as("the next member holds").isTrue();
+    }
+
+    /** Fails the first node over, but only these witnesses learn of it. */
+    private static void failOverKnownTo(FailoverScene scene, int... witnesses) {
+        ModelGroup.Master master = scene.group(0).failOver();
+        IntStream.of(witnesses)
+                .forEach(witness -> scene.group(0).witnesses().get(witness).learn(master));
+    }
+
+    @Test
+    void aLeaseEndsWithItsMandate() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        scene.holder().hearsOnly();
+        scene.failOver(0);
+
+        takesOver(scene, scene.waiter(), 6_000);
+    }
+
+    @Test
+    void oneLateWitnessGivesNoMandate() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        scene.holder().hearsOnly(2);
+        failOverKnownTo(scene, 0, 1);
+
+        takesOver(scene, scene.waiter(), 6_000);
+    }
+
+    @Test
+    void slowAnswersGiveAnOldMandate() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        Contender holder = scene.holder();
+        holder.link(0).route().delayAnswers(witness -> 1_500 * MILLI);
+        scene.pass(2_000);
+        holder.hearsOnly();
+        scene.failOver(0);
+        Contender next = scene.join();
+        scene.pass(10);
+
+        takesOver(scene, next.acquire(FailoverScene.MAX_TTL), 6_000);
+    }
+
+    @Test
+    void aMasterThatIsNamedAgainIsNew() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        scene.failOver(0);
+        Contender first = scene.waiter();
+        takesOver(scene, first, 6_000);
+        first.hearsOnly();
+        scene.failOver(0);
+
+        takesOver(scene, scene.waiter(), 6_000);
+    }
+
+    @Test
+    void aRestartedSentinelNeedsHellos() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        List<ModelWitness> sentinels = scene.group(0).listed();
+        failOverKnownTo(scene, 0, 1);
+        Contender first = scene.waiter();
+        takesOver(scene, first, 6_000);
+        sentinels.get(0).restart(sentinels, FailoverScene.MAX_TTL);
+        Contender second = scene.waiter();
+        scene.pass(6_000);
+
+        assertThat(second.holds()).isFalse();
+        scene.group(0).converge();
+        takesOver(scene, second, 6_000);
+    }
+
+    @Test
+    void aRestartedSentinelOutwaitsItsOldAnswers() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        List<ModelWitness> sentinels = scene.group(0).listed();
+        Contender holder = scene.holder().hearsOnly(0, 2);
+        failOverKnownTo(scene, 0);
+        sentinels.get(0).restart(sentinels, FailoverScene.MAX_TTL);
+        sentinels.forEach(sentinels.get(0)::helloFrom);
+        scene.pass(4_100);
+
+        assertThat(holder.holds())
+                .as("holds on the word of a Sentinel that forgot a fail-over")
+                .isFalse();
+    }
+
+    @Test
+    void unlistedSentinelsGiveNoMandate() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        Contender holder = scene.holder();
+        failOverKnownTo(scene, 2, 3, 4);
+        scene.waiter();
+        scene.pass(10_000);
+
+        assertThat(holder.holds()).isTrue();
+    }
+
+    @Test
+    void aLateAnnouncementGivesNoMandate() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        Contender late = scene.join().hearsOnly(0);
+        failOverKnownTo(scene, 1, 2);
+        ModelGroup.Master replaced = scene.group(0).master();
+        scene.join();
+        scene.pass(1_000);
+        failOverKnownTo(scene, 1, 2);
+        takesOver(scene, scene.waiter(), 12_000);
+        scene.group(0).listed().get(0).learn(replaced);
+        scene.pass(10);
+        late.acquire(FailoverScene.MAX_TTL);
+        scene.pass(1_000);
+
+        assertThat(late.holds()).isFalse();
+    }
+
+    @Test
+    void aHealedCellWaitsForItsPredecessor() {
+        healWhileTheOldMasterVotes(Kind.CLUSTER);
+    }
+
+    @Test
+    void aHealedAddressWaitsForItsPredecessor() {
+        healWhileTheOldMasterVotes(Kind.ADDRESS);
+    }
+
+    /** The holder is left with the new master and node 1; the stale member gets the old master and node 2. */
+    private static void healWhileTheOldMasterVotes(Kind kind) {
+        FailoverScene scene = new FailoverScene(kind, 3);
+        Contender holder = scene.join().acquire(Duration.ofSeconds(1));
+        takesOver(scene, holder, 3_400);
+        Contender stale = scene.join().hearsOnly();
+        scene.failOver(0);
+        scene.pass(1_200);
+        assertThat(scene.group(0).master().server().heals()).isPositive();
+        holder.link(2).down(true);
+        scene.pass(1_100);
+
+        takesOver(scene, stale.acquire(FailoverScene.MAX_TTL), 100);
+    }
+
+    @Test
+    void shardsFailOverInTurnWithoutALoss() {
+        FailoverScene scene = new FailoverScene(Kind.CLUSTER, 3);
+        Contender holder = scene.holder();
+        scene.waiter();
+        for (int cell = 0; cell < 3; cell++) {
+            scene.failOver(cell);
+            scene.pass(6_000);
+        }
+
+        assertThat(holder.holds()).isTrue();
+    }
+
+    @Test
+    void movedGivesNoMandate() {
+        FailoverScene scene = new FailoverScene(Kind.CLUSTER, 1);
+        Contender stale = scene.join().hearsOnly();
+        scene.failOver(0);
+        scene.group(0).demote();
+        stale.acquire(FailoverScene.MAX_TTL);
+        scene.pass(6_000);
+
+        assertThat(scene.group(0).master().server().count(Verb.ACQUIRE)).isZero();
+        takesOver(scene, stale.hearsOnly(0, 1, 2, 3), 6_000);
+    }
+
+    @Test
+    void askIsNotFollowed() {
+        FailoverScene scene = new FailoverScene(Kind.CLUSTER, 1);
+        scene.failOver(0); // leaves a second writable server as the target of the migration
+        scene.group(0).master().server().migrating(true);
+        Contender first = scene.waiter();
+        scene.pass(1_000);
+        scene.group(0).master().server().migrating(false);
+        scene.pass(1_000);
+        scene.waiter();
+
+        takesOver(scene, first, 6_000);
+    }
+
+    @Test
+    void aReplicaIsLeftAtOnce() {
+        FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
+        Contender member = scene.join();
+        scene.failOver(0);
+        scene.group(0).demote();
+
+        takesOver(scene, member.acquire(FailoverScene.MAX_TTL), 10_500);
+    }
+
+    @Test
+    void aHolderFollowsAStaleAddressInTime() {
+        FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
+        scene.holder().link(0).route().delayAnswers(service -> ModelGroup.ADDRESS_LAG.toNanos());
+        scene.pass(2_100);
+        scene.failOver(0);
+
+        takesOver(scene, scene.waiter(), 11_500);
+    }
+
+    @Test
+    void aHolderThatCannotProbeLosesItsLease() {
+        FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
+        scene.holder().hearsOnly();
+        scene.failOver(0);
+
+        takesOver(scene, scene.waiter(), 11_500);
+    }
+}
