@@ -5,8 +5,8 @@ package io.camelredlock.core.mutation;
 @SuppressWarnings("ImmutableEnumChecker") // a record of strings
 enum Mutant {
     TOKEN_REUSED(
-            "Cluster",
-            "return Tokens.next(environment.random());",
+            "NodeGroup",
+            "return Tokens.next(random);",
             "return new Token(String.format(\"%032x\", hashCode()));",
             "CLASSIC"),
     QUORUM_OF_HALF("Quorum", "return list.length / 2 + 1;", "return Math.max(1, list.length / 2);", "CLASSIC"),
@@ -17,20 +17,14 @@ enum Mutant {
             "RollingChangeTest#nobodyHoldsTwiceWhileANodeIsReplaced"),
     DRIFT_IGNORED("Validity", "ttl.minus(drift).toNanos()", "ttl.toNanos()", "CLASSIC"),
     VALIDITY_FROM_THE_REPLY(
-            "ExtensionRound",
-            "Validity.later(lease.deadline(), validity.deadline(start))",
-            "Validity.later(lease.deadline(), validity.deadline(cluster.now()))",
-            "CLASSIC"),
+            "ExtensionRound", "limit(deadline,", "limit(lease.startExtension(lease.validity()),", "CLASSIC"),
     SHORTER_TTL_COUNTS_WHEN_ANSWERED(
-            "ExtensionRound",
-            "lease.moveDeadline(Validity.earlier(lease.deadline(), validity.deadline(start)));",
-            "",
-            "LeaseTest#aShorterTtlTakesEffectAtOnceWhateverTheNodesAnswer"),
-    LATE_SUCCESS_REVIVES("ExtensionRound", "lease.noticeExpiry();", "", "CLASSIC"),
+            "LeaseState", "deadline = reachable;", "", "LeaseTest#aShorterTtlTakesEffectAtOnceWhateverTheNodesAnswer"),
+    LATE_SUCCESS_REVIVES("ExtensionRound", "!lease.isValid()", "lease.hasEnded()", "CLASSIC"),
     RELEASE_STOPS_AT_A_QUORUM(
             "Releaser",
             "if (!copies.wasIssued(node)) {",
-            "if (!copies.wasIssued(node) || node >= cluster.size() / 2 + 1) {",
+            "if (!copies.wasIssued(node) || node >= nodes.size() / 2 + 1) {",
             "QuorumTest#l31_nodesThatFellSilentAreReleasedToo"),
     NO_WAIT("TakeoverRule", "if (quorum.isReachedBy(evident(grants))) {", "if (waitNanos > 0) {", "GUARDED"),
     WAIT_ENDED_EARLY(
@@ -40,9 +34,8 @@ enum Mutant {
             "STRICT"),
     NO_CONFIRMING_ROUND(
             "TakeoverWait",
-            "        lease.mint()\n",
-            "        if (!over) {\n            hold(new FencingAgreement(lease.fences(), new java.util.BitSet()));\n"
-                    + "            return;\n        }\n        lease.mint()\n",
+            "lease.mint()",
+            "CompletableFuture.completedFuture(Optional.of(lease.state().fences()))",
             "TakeoverTest#theTokenIsMintedAfterTheWaitSoThatNobodyHasAHigherOne"),
     CLOCK_GUARD_OFF(
             "ClockSkewDetector",
@@ -68,25 +61,28 @@ enum Mutant {
             "GUARDED"),
     REWOUND_GRANTS_COUNT(
             "LeaseCopies",
-            "if (!Incarnations.isContinuedBy(memories[node], memory)) {",
-            "if (memories.length == 0) {",
+            "if (!Incarnations.isContinuedBy(incarnations[node], incarnation)) {",
+            "if (incarnations.length == 0) {",
             "LeaseCopiesTest#aNodeThatCameBackWithOldKeysIsHealed"),
     HEALED_NODES_VOTE_AT_ONCE(
             "LeaseCopies",
             "            provisional.set(node);",
             "            full.set(node);",
             "LeaseCopiesTest#aHealedNodeHasNoVoteBeforeARoundThatBeganLaterMadeItFull"),
-    GIVER_GOES_ON_HOLDING("Extender", "lease.end(Losses.of(Loss.Reason.HANDED_OVER, \"\"));", "", "CLASSIC"),
+    GIVER_GOES_ON_HOLDING(
+            "HeldLease",
+            "state.end(Losses.HANDED_OVER);\n        if (state.loss() != Losses.HANDED_OVER)",
+            "if (state.hasEnded())",
+            "CLASSIC"),
     ADOPTER_KEEPS_THE_GIVERS_FENCING_TOKEN(
             "AdoptRound",
-            "result.complete(grants.hold(fence, copies()));",
-            "result.complete(grants.hold(new FencingAgreement(handover.resources().stream().map(Handover.Held::fence).toList(),"
-                    + " fence.settled()), copies()));",
+            "grants::hold",
+            "own -> grants.hold(handover.resources().stream().map(Handover.Held::fence).toList())",
             "CLASSIC"),
     ADOPTED_FROM_ANOTHER_MEMORY(
             "AdoptRound",
             "return Votes.ifKept(vote, share(node)",
-            "return Votes.ifKept(vote, cluster.size() > 0 || share(node)",
+            "return Votes.ifKept(vote, nodes.size() > 0 || share(node)",
             "AdoptRoundTest#aNodeThatForgotTheLeaseDoesNotCountEvenIfItShowsItAgain"),
     LOWEST_COUNTER_IS_THE_TOKEN(
             "FencingAgreement",
@@ -95,8 +91,8 @@ enum Mutant {
             "FencingTest#unequalCountersAreRaisedBeforeTheLeaseIsHeld"),
     UNEQUAL_COUNTERS_NOT_RAISED(
             "FencingRound",
-            "if (cluster.quorum().isReachedBy(fence.settled())) {",
-            "if (cluster.size() > 0) {",
+            "if (quorum.isReachedBy(fence.settled())) {",
+            "if (nodes.size() > 0) {",
             "FencingTest#unequalCountersAreRaisedBeforeTheLeaseIsHeld"),
     ANY_WALL_CLOCK_BELIEVED("ModelScript", "Math.min(proposal, (now + slack) * 1024 + 1023)", "proposal", "STRICT"),
     STEP_UNDONE_UNSEEN(
@@ -105,7 +101,7 @@ enum Mutant {
             "!outOfSight && spread()",
             "NodeHistoryTest#aStepThatOnlyASlowAnswerShowedWasUndoneIfTheNextQuickOneShowsNone"),
     TWO_REASONS_FOR_ONE_END(
-            "LeaseDeadline",
+            "LeaseState",
             "if (loss.compareAndSet(null, why)) {",
             "if (loss.get() == null) {\n            loss.set(why);",
             "InterleavingTest#aReleaseAndAnExpiryAgreeOnOneReason"),
@@ -115,9 +111,9 @@ enum Mutant {
             "boolean idle = waiting.get() == 0;\n        waiting.incrementAndGet();\n        if (idle) {",
             "InterleavingTest#tasksOfOneSerialNeverOverlapAndNoneIsForgotten"),
     HANDED_OVER_THOUGH_RELEASED(
-            "Extender",
-            "if (ended != null && ended.reason() != Loss.Reason.HANDED_OVER) {",
-            "if (ended == null) {",
+            "HeldLease",
+            "state.loss() != Losses.HANDED_OVER",
+            "!state.hasEnded()",
             "InterleavingTest#whatWasHandedOverIsNotReleasedByItsGiver"),
     NODES_THAT_DID_NOT_COUNT_FOR_THE_GIVER_COUNT(
             "AdoptRound",
@@ -130,29 +126,26 @@ enum Mutant {
             "",
             "LeaseCopiesTest#theLateAnswerOfAHealSaysNothingOnceAnotherHealIsOnItsWay"),
     HEALED_AFTER_THE_END(
-            "Healer",
-            " || lease.ended() != null) {\n                return null;",
-            ") {\n                return null;",
-            "NothingBehindReleaseTest#nothingIsSentForALeaseOnceItIsHandedOver"),
+            "Healer", "|| !lease.isValid()", "", "NothingBehindReleaseTest#nothingIsSentForALeaseOnceItIsHandedOver"),
     SECOND_LOOK_IGNORES_CHANGED_DATA(
             "ClockRecheck",
-            "return Votes.ifKept(vote, grants.isStill(node, vote.answer()));",
+            "return Votes.ifKept(vote, grants.isSameData(node, vote));",
             "return vote;",
             "AcquireAttemptTest#aGrantThatCameBackFromDiskBeforeTheSecondLookCountsForNothing"),
     EARLY_TIMER_ENDS_THE_WAIT(
             "TakeoverWait",
             "if (leftNanos() > 0) {",
-            "if (over) {",
+            "if (timedOut) {",
             "AcquireAttemptTest#aTimerThatFiresEarlyEndsNoWait"),
     UNCOUNTED_NODES_RAISED_AFTER_THE_WAIT(
-            "TakeoverWait",
-            "node -> counted.get(node) ? raise(node, fence) : null,",
-            "node -> raise(node, fence),",
+            "HeldLease",
+            "counted.get(node)",
+            "node >= 0",
             "AcquireAttemptTest#afterTheWaitOnlyNodesThatCountedMayAgreeOnTheToken"),
     TOO_LATE_AFTER_THE_RAISE(
-            "AcquireAttempt",
-            "if (agreed && !told && !grants.isTooLate()) {",
-            "if (agreed && !told) {",
+            "GrantedNodes",
+            "if (isTooLate()) {",
+            "if (held) {",
             "AcquireAttemptTest#aPauseWhileTheTokenIsRaisedMayLastLongerThanTheLease"),
     LAST_SECOND_OF_A_VANISHED_KEY_IGNORED(
             "ModelScript",
@@ -166,18 +159,18 @@ enum Mutant {
             "WrongClockTest#tokensGrowThoughTheNodeWithTheWrongClockLeavesAndAnotherForgets"),
     EARLY_TIMER_ENDS_AN_ACQUISITION(
             "AcquireLoop",
-            "if (!isOutOfTime()) {",
+            "if (isEarly) {",
             "if (attempts < 0) {",
             "EarlyTimersTest#whoWaitsForALockWaitsForTheWholeTimeout"),
     CALLBACK_WITHOUT_A_THREAD_DROPPED(
-            "ListenerCall",
-            "            callback.retry();\n",
+            "ListenerQueue",
+            "timers.after(RETRY_NANOS, this::submit);",
             "",
             "FailingThreadsTest#aLossIsToldAsSoonAsThereIsAThreadAndTheMemberCompetesAgain"),
     LISTENER_ADDED_AT_THE_END_FORGOTTEN(
-            "LossEvents",
-            "past = loss;",
-            "past = null;",
+            "LeaseState",
+            "runEndActions(); //",
+            "//",
             "InterleavingTest#aLeaseThatIsOverStaysSoAndItsListenerIsToldOnce");
 
     private final Mutation mutation;
