@@ -15,7 +15,8 @@ import redis.clients.jedis.RedisCredentialsProvider;
  * each option.
  *
  * <p>Durations are in milliseconds, and null selects the default. The engine reads and validates the options when it
- * opens. After that, only changes of {@code username} and {@code password} take effect; any thread may make those.
+ * opens. After that, only changes of {@code username} and {@code password} take effect, provided that
+ * the engine opened with a password. Any thread may make those changes.
  */
 @UriParams
 public class RedlockConfiguration {

@@ -9,12 +9,14 @@ import io.camelredlock.jedis.JedisOptionsBuilder;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.camel.CamelContext;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.support.jsse.SSLContextParameters;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.DefaultRedisCredentials;
 
 /**
  * The validated options of an engine. An option that the user did not set stays unset, so the engine chooses its
@@ -52,15 +54,25 @@ public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
                 .keyPrefix(settings.getKeyPrefix())
                 .connectTimeout(Duration.ofMillis(settings.getConnectTimeout()));
         ifSet(settings.getPreviousNodes(), list -> options.previousNodes(list));
-        ifSet(settings.getUsername(), options::username);
-        ifSet(settings.getPassword(), options::password);
-        ifSet(settings.getCredentialsProvider(), options::credentialsProvider);
+        credentials(settings, options);
         ifSet(settings.getSentinelUsername(), options::sentinelUsername);
         ifSet(settings.getSentinelPassword(), options::sentinelPassword);
         ifSet(settings.getAddressLag(), millis -> options.addressLag(Duration.ofMillis(millis)));
         ifSet(settings.getClientName(), options::clientName);
         ifSet(settings.getClusterId(), options::clusterId);
         return options;
+    }
+
+    /** Passes a password as a provider, so that the running engine sees later changes of user and password. */
+    private static void credentials(RedlockConfiguration settings, JedisOptionsBuilder options) {
+        String password = Objects.requireNonNullElse(settings.getPassword(), "");
+        if (settings.getCredentialsProvider() == null && !password.isEmpty()) {
+            options.credentialsProvider(
+                    () -> new DefaultRedisCredentials(settings.getUsername(), settings.getPassword()));
+        } else {
+            options.password(password).credentialsProvider(settings.getCredentialsProvider());
+            ifSet(settings.getUsername(), options::username);
+        }
     }
 
     private static RedlockOptions rules(RedlockConfiguration settings) {

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.routes;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.internal.engine.OptionValues;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import org.apache.camel.CamelContext;
 import org.apache.camel.support.PropertyBindingSupport;
 import org.apache.camel.util.StringHelper;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +47,7 @@ final class ServiceProperties {
     /** Empty if the properties describe no service or disable it. */
     Optional<RedlockClusterService> service() {
         Object enabled = options.remove("enabled");
-        if (options.isEmpty() || !Boolean.parseBoolean(enabled == null ? enabledElsewhere() : enabled.toString())) {
+        if (options.isEmpty() || !isEnabled(enabled)) {
             return Optional.empty();
         }
         RedlockClusterService service = new RedlockClusterService();
@@ -63,8 +65,10 @@ final class ServiceProperties {
     }
 
     /** Camel can look up Spring's properties but cannot list them. */
-    private String enabledElsewhere() {
-        return context.resolvePropertyPlaceholders("{{" + PREFIX + "enabled:true}}");
+    private boolean isEnabled(@Nullable Object listed) {
+        String text = context.resolvePropertyPlaceholders(
+                listed == null ? "{{" + PREFIX + "enabled:true}}" : listed.toString());
+        return text != null && !text.isBlank() && OptionValues.flag(PREFIX + "enabled", text);
     }
 
     /** Turns the name of a variable into {@code node-timeout} or {@code attributes.zone}. */

@@ -13,6 +13,7 @@ import io.camelredlock.jedis.WireProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.camel.impl.DefaultCamelContext;
@@ -72,6 +73,11 @@ final class EngineOptionsTest {
                 bad("connectTimeout", "PT0S", service -> service.setConnectTimeout(0)),
                 bad("database", "-1", service -> service.setDatabase(-1)),
                 bad("username", "password", service -> service.setUsername("camel")),
+                bad("credentialsProvider", "password", service -> {
+                    service.setPassword("secret");
+                    service.getConfiguration()
+                            .setCredentialsProvider(() -> new DefaultRedisCredentials("app", "token"));
+                }),
                 bad("clientName", "spaces", service -> service.setClientName("a client")));
     }
 
@@ -132,8 +138,9 @@ final class EngineOptionsTest {
 
         assertThat(options.nodes()).hasSize(2);
         assertThat(options.previousNodes()).hasSize(2).element(1).asString().contains("r3:6379");
-        assertThat(options.username()).isEqualTo("camel");
-        assertThat(options.password()).isEqualTo("secret");
+        assertThat(Objects.requireNonNull(options.credentialsProvider()).get())
+                .returns("camel", given -> given.getUser())
+                .returns("secret", given -> new String(given.getPassword()));
         assertThat(options.database()).isEqualTo(2);
         assertThat(options.clientName()).isEqualTo("orders");
         assertThat(options.protocol()).isEqualTo(WireProtocol.RESP3);

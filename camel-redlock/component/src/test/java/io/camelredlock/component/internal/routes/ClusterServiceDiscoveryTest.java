@@ -61,6 +61,7 @@ final class ClusterServiceDiscoveryTest {
         RedlockClusterService service = serviceOf(started(Map.ofEntries(
                 Map.entry("camel.cluster.redlock.nodes", "localhost:1"),
                 Map.entry("camel.cluster.redlock.id", "mine"),
+                Map.entry("camel.cluster.redlock.address-lag", "1h30m"),
                 Map.entry("camel.cluster.redlock.order", "7"),
                 Map.entry("camel.cluster.redlock.attributes.zone", "a"),
                 Map.entry("camel.cluster.redlock.username", "camel"),
@@ -77,6 +78,7 @@ final class ClusterServiceDiscoveryTest {
 
         assertThat(service)
                 .returns("mine", RedlockClusterService::getId)
+                .returns(5_400_000L, read -> read.getConfiguration().getAddressLag())
                 .returns(7, RedlockClusterService::getOrder)
                 .returns(Map.of("zone", "a"), RedlockClusterService::getAttributes)
                 .returns("camel", RedlockClusterService::getUsername)
@@ -171,6 +173,14 @@ final class ClusterServiceDiscoveryTest {
     @Tag("before-camel-4.22")
     void thereIsNoServiceWithoutNodesOrIfItIsSwitchedOff(Map<String, String> properties) throws Exception {
         assertThat(started(properties).hasServices(RedlockClusterService.class)).isEmpty();
+    }
+
+    @Test
+    @Tag("before-camel-4.22")
+    void anUnreadableSwitchStopsTheApplication() {
+        assertThatThrownBy(() -> started(Map.of(
+                        "camel.cluster.redlock.nodes", "localhost:1", "camel.cluster.redlock.enabled", "\"true\"")))
+                .hasStackTraceContaining("enabled \"true\" must be true or false");
     }
 
     @Test
