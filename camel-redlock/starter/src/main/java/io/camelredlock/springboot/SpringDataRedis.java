@@ -4,21 +4,17 @@ package io.camelredlock.springboot;
 import io.camelredlock.component.RedlockClusterService;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Map;
-import javax.net.ssl.SSLContext;
-import org.apache.camel.CamelContext;
-import org.apache.camel.support.jsse.SSLContextParameters;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 
 /**
- * The one Redis server that an application has for Spring Data, read from {@code spring.data.redis}. Spring Boot's own class for these
- * properties has another name in each of its releases.
+ * The application's settings under {@code spring.data.redis}. Spring Boot's own class for them has different names in releases 3 and 4.
  */
 record SpringDataRedis(
         @Nullable String url,
@@ -28,8 +24,30 @@ record SpringDataRedis(
         @Nullable String password,
         @Nullable Integer database,
         @DefaultValue Ssl ssl,
-        @DefaultValue Map<String, Object> sentinel,
-        @DefaultValue Map<String, Object> cluster) {
+        @Nullable Servers sentinel,
+        @Nullable Servers cluster,
+        @Nullable Servers masterreplica) {
+
+    /** Only Sentinels have a master's name and credentials of their own. */
+    record Servers(
+            @DefaultValue List<String> nodes,
+            @DefaultValue("") String master,
+            @Nullable String username,
+            @Nullable String password) {
+
+        String addresses(String kind) {
+            if (nodes.isEmpty()) {
+                throw new IllegalStateException("camel.cluster.redlock needs spring.data.redis." + kind + ".nodes");
+            }
+            return kind + "://" + String.join(",", nodes);
+        }
+
+        /** Omits the password. */
+        @Override
+        public String toString() {
+            return nodes.toString();
+        }
+    }
 
     record Ssl(@Nullable Boolean enabled, @Nullable String bundle) {
 
@@ -38,10 +56,7 @@ record SpringDataRedis(
         }
     }
 
-    /**
-     * Whether the cluster service may use this server: only if the application asks for the service by name. An application that has Redis
-     * as a cache gets no cluster service.
-     */
+    /** The application must enable the service explicitly: one that uses Redis as a cache gets no cluster service. */
     static boolean isAskedFor(Environment environment) {
         return environment.getProperty("camel.cluster.redlock.enabled", Boolean.class, false)
                 && Binder.get(environment)
@@ -51,10 +66,12 @@ record SpringDataRedis(
 
     static SpringDataRedis of(Environment environment) {
         SpringDataRedis redis = Binder.get(environment).bindOrCreate("spring.data.redis", SpringDataRedis.class);
-        if (!redis.sentinel.isEmpty() || !redis.cluster.isEmpty()) {
-            throw new IllegalStateException(
-                    "camel.cluster.redlock cannot use the Sentinel or Cluster settings of spring.data.redis."
-                            + " Set camel.cluster.redlock.nodes to Redis masters that are independent of each other");
+        if (redis.masterreplica != null) {
+            throw new IllegalStateException("camel.cluster.redlock cannot use spring.data.redis.masterreplica."
+                    + " Set camel.cluster.redlock.nodes to the master, or use Sentinel");
+        }
+        if (redis.sentinel != null && redis.sentinel.master().isBlank()) {
+            throw new IllegalStateException("camel.cluster.redlock needs spring.data.redis.sentinel.master");
         }
         return redis.url == null ? redis : redis.at(address(redis.url));
     }
@@ -90,43 +107,44 @@ record SpringDataRedis(
                 path.isEmpty() ? database : Integer.valueOf(path),
                 new Ssl("rediss".equals(address.getScheme()) || ssl.used(), ssl.bundle()),
                 sentinel,
-                cluster);
+                cluster,
+                masterreplica);
     }
 
     void applyTo(RedlockClusterService service, ObjectProvider<SslBundles> bundles) {
-        service.setNodes((ssl.used() ? "rediss://" : "") + host + ":" + port);
-        if (username != null) {
-            service.setUsername(username);
+        service.setNodes(nodes());
+        Optional.ofNullable(username).ifPresent(service::setUsername);
+        Optional.ofNullable(password).ifPresent(service::setPassword);
+        if (sentinel != null) {
+            Optional.ofNullable(sentinel.username()).ifPresent(service.getConfiguration()::setSentinelUsername);
+            Optional.ofNullable(sentinel.password()).ifPresent(service.getConfiguration()::setSentinelPassword);
         }
-        if (password != null) {
-            service.setPassword(password);
-        }
-        if (database != null) {
+        // Spring Data, too, ignores the database on a Redis Cluster.
+        if (database != null && (sentinel != null || cluster == null)) {
             service.setDatabase(database);
         }
-        if (ssl.bundle() != null) {
+        if (ssl.used() && ssl.bundle() != null) {
             service.setSslContextParameters(
-                    new BundleParameters(bundles.getObject().getBundle(ssl.bundle())));
+                    new SslBundleParameters(bundles.getObject().getBundle(ssl.bundle())));
         }
     }
 
-    /** Everything but secrets. */
+    /** In Spring Boot's order of precedence. */
+    private String nodes() {
+        String scheme = ssl.used() ? "rediss-" : "redis-";
+        if (sentinel != null) {
+            return scheme + sentinel.addresses("sentinel") + "#" + sentinel.master();
+        }
+        if (cluster != null) {
+            return scheme + cluster.addresses("cluster");
+        }
+        boolean bareIpv6 = host.contains(":") && !host.startsWith("[");
+        return (ssl.used() ? "rediss://" : "") + (bareIpv6 ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return "spring.data.redis[host=" + host + ", port=" + port + "]";
-    }
-
-    private static final class BundleParameters extends SSLContextParameters {
-
-        private final SslBundle bundle;
-
-        BundleParameters(SslBundle bundle) {
-            this.bundle = bundle;
-        }
-
-        @Override
-        public SSLContext createSSLContext(@Nullable CamelContext context) {
-            return bundle.createSslContext();
-        }
     }
 }

@@ -27,9 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** {@code camel.ssl.*} applies to the cluster service. The server's certificate is in no other trust store. */
+/** {@code camel.ssl.*} and SSL bundles apply to the cluster service. The server's certificate is in no other trust store. */
 final class GlobalTlsIT {
 
     private static final String PASSWORD = "changeit";
@@ -116,6 +117,27 @@ final class GlobalTlsIT {
         } finally {
             main.stop();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withTheSslBundleOfSpringData(boolean bundle) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        RedlockClusterServiceAutoConfiguration.class,
+                        SslAutoConfiguration.class,
+                        CamelAutoConfiguration.class))
+                .withPropertyValues(
+                        "camel.cluster.redlock.enabled=true",
+                        "camel.cluster.redlock.connect-timeout=60s",
+                        "spring.data.redis.url=redis://127.0.0.1:" + server.getLocalPort(),
+                        "spring.data.redis.ssl." + (bundle ? "bundle=redis" : "enabled=true"),
+                        "spring.ssl.bundle.jks.redis.truststore.location=" + store(),
+                        "spring.ssl.bundle.jks.redis.truststore.password=" + PASSWORD)
+                .run(beans -> {
+                    assertThat(beans).hasNotFailed();
+                    assertThat(clientSendsACommand()).isEqualTo(bundle);
+                });
     }
 
     private static String store() {

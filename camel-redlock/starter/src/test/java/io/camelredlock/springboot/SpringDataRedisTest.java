@@ -8,6 +8,7 @@ import io.camelredlock.component.RedlockClusterService;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -29,7 +30,7 @@ final class SpringDataRedisTest {
     }
 
     @Test
-    void aServiceThatIsAskedForUsesTheServerOfSpringData() {
+    void anEnabledServiceUsesTheServer() {
         application
                 .withPropertyValues(
                         ASKED_FOR,
@@ -88,8 +89,10 @@ final class SpringDataRedisTest {
                     RedlockClusterService service = context.getBean(RedlockClusterService.class);
                     assertThat(service.getNodes()).isEqualTo("rediss://r1:6379");
                     assertThat(Objects.requireNonNull(service.getSslContextParameters())
-                                    .createSSLContext(null))
-                            .isNotNull();
+                                    .createSSLContext(null)
+                                    .createSSLEngine()
+                                    .getEnabledProtocols())
+                            .containsExactly("TLSv1.3");
                 });
     }
 
@@ -101,16 +104,35 @@ final class SpringDataRedisTest {
                         .returns("r1:6379", RedlockClusterService::getNodes));
     }
 
-    @Test
-    void sentinelIsRefusedWithWhatToDo() {
-        application
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sentinel.master=m sentinel.nodes=s1:1,s2:2,s3:3 ssl.enabled=true | rediss-sentinel://s1:1,s2:2,s3:3#m
+            cluster.nodes[0]=a:1 cluster.nodes[1]=b:2 url=rediss://other     | rediss-cluster://a:1,b:2
+            host=::1                                                         | [::1]:6379
+            host=r1 ssl.enabled=false ssl.bundle=unused                      | r1:6379
+            """)
+    void translatesEachTopology(String settings, String nodes) {
+        with(settings)
+                .run(context -> assertThat(
+                                context.getBean(RedlockClusterService.class).getNodes())
+                        .isEqualTo(nodes));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sentinel.master=m, needs spring.data.redis.sentinel.nodes",
+        "sentinel.nodes=s1:1, needs spring.data.redis.sentinel.master",
+        "masterreplica.nodes=a:1, Set camel.cluster.redlock.nodes"
+    })
+    void refusesUnusableSettingsByName(String settings, String message) {
+        with(settings)
+                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining(message));
+    }
+
+    private ApplicationContextRunner with(String settings) {
+        return application
+                .withPropertyValues(ASKED_FOR)
                 .withPropertyValues(
-                        ASKED_FOR,
-                        "spring.data.redis.sentinel.master=m",
-                        "spring.data.redis.sentinel.nodes=s1:26379,s2:26379")
-                .run(context -> assertThat(context)
-                        .getFailure()
-                        .rootCause()
-                        .hasMessageContaining("Set camel.cluster.redlock.nodes"));
+                        settings.replaceAll("\\S+", "spring.data.redis.$0").split(" "));
     }
 }

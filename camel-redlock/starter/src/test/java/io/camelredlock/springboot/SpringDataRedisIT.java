@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.testkit.RedisBackend;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.builder.RouteBuilder;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+/** An application leads with only the settings that it has for Spring Data. */
+final class SpringDataRedisIT {
+
+    private final RedisNodes.Builder redis =
+            RedisNodes.builder().backend(RedisBackend.EMBEDDED).password("secret");
+
+    @Test
+    void leadsOnSentinel() {
+        try (RedisNodes nodes = redis.sentinel().sentinelPassword("other").start()) {
+            assertLeads(
+                    "spring.data.redis.sentinel.nodes=" + hosts(nodes),
+                    "spring.data.redis.sentinel.master=mymaster",
+                    "spring.data.redis.sentinel.password=other");
+        }
+    }
+
+    @Test
+    void leadsOnRedisCluster() {
+        try (RedisNodes nodes = redis.cluster().start()) {
+            assertLeads("spring.data.redis.cluster.nodes=" + hosts(nodes), "spring.data.redis.database=2");
+        }
+    }
+
+    private static String hosts(RedisNodes nodes) {
+        return nodes.addresses().replaceAll(".*://|#.*", "");
+    }
+
+    private static void assertLeads(String... properties) {
+        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(LeaderRoute.class)
+                .web(WebApplicationType.NONE)
+                .properties(properties)
+                .properties(
+                        "spring.data.redis.password=secret",
+                        "camel.cluster.redlock.enabled=true",
+                        "camel.cluster.redlock.ttl=4s")
+                .run()) {
+            await().atMost(Duration.ofSeconds(60)).untilTrue(application.getBean(LeaderRoute.class).ran);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class LeaderRoute extends RouteBuilder {
+
+        final AtomicBoolean ran = new AtomicBoolean();
+
+        @Override
+        public void configure() {
+            from("master:reports:timer:reports?delay=0").process(exchange -> ran.set(true));
+        }
+    }
+}
