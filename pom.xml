@@ -49,8 +49,8 @@
     <!-- With -Dtest=NAME -am, most modules have no test of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <!-- JVMs for the integration tests of a module. Two run side by side, as these tests mostly wait for leases to expire. -->
-    <it.forks>2</it.forks>
+    <!-- The JVMs that share the integration tests of a module. -->
+    <it.forks>1</it.forks>
 
     <!-- The client, JUnit, SLF4J, AssertJ and Awaitility follow what this Camel pins. -->
     <camel.version>4.18.0</camel.version>

@@ -185,6 +185,8 @@
           <!-- Set here, so that -DskipTests skips only the other modules. -->
           <skipTests>${compatibility.skip}</skipTests>
           <failIfNoTests>true</failIfNoTests>
+          <!-- failIfNoTests wants this folder to exist, although all tests come from a jar. -->
+          <testClassesDirectory>${project.build.directory}</testClassesDirectory>
           <!-- Failsafe merges into an existing summary, so each run needs its own. -->
           <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
           <dependenciesToScan>
@@ -223,6 +225,7 @@
         <spring-boot.version>3.5.4</spring-boot.version>
         <compatibility.skip>false</compatibility.skip>
         <it.test>*IT,*Test</it.test>
+        <excludedGroups>after-camel-4.14</excludedGroups>
       </properties>
       <dependencies>
         <dependency>
@@ -366,6 +369,7 @@
     <profile>
       <id>jedis</id>
       <properties>
+        <it.forks>2</it.forks>
         <suite>jedis</suite>
         <suite.artifact>redlock-jedis</suite.artifact>
         <compatibility.skip>false</compatibility.skip>

@@ -13,6 +13,11 @@
   <name>camel-redlock: jedis</name>
   <description>One Redis node, spoken to over Jedis</description>
 
+  <properties>
+    <!-- These tests mostly wait for leases to expire. -->
+    <it.forks>2</it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.camelredlock</groupId>

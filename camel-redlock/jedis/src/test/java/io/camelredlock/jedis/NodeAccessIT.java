@@ -11,11 +11,13 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Signing in, with and without success. */
+@Tag("servers")
 class NodeAccessIT extends SingleNodeFixture {
 
     private static final String SECRET = "open-sesame";

@@ -9,11 +9,13 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each connection speaks the version of the protocol that was chosen, and what a node says of itself is understood in both. */
+@Tag("servers")
 final class WireProtocolIT extends SingleNodeFixture {
 
     private static final String SECRET = "open-sesame";
