@@ -8,27 +8,44 @@ import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import io.camelredlock.testkit.RedlockContract;
+import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import redis.clients.jedis.Jedis;
+import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
 
-/** The engine over Jedis keeps the contract, on good nodes and on bad ones, wherever they come from. */
+/** The engine over Jedis keeps the contract on every topology and backend, and with a minority of failed nodes. */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 final class RedlockContractIT {
+
+    /** Some tests need Sentinels that have run for a minute (S-M5), so these start first and are used last. */
+    @AutoClose
+    private static RedisNodes sentinelGroup;
+
+    @BeforeAll
+    static void startSentinels() {
+        sentinelGroup = nodes().sentinel().start();
+    }
 
     private static RedisNodesExtension embedded(int nodes) {
         return on(RedisBackend.EMBEDDED, nodes);
     }
 
     private static RedisNodesExtension on(RedisBackend backend, int nodes) {
-        return RedisNodesExtension.of(
-                RedisNodes.builder().nodes(nodes).backend(backend).knownEmpty(RedlockContractIT::markKnownEmpty));
+        return RedisNodesExtension.of(nodes().nodes(nodes).backend(backend));
     }
 
-    private static void markKnownEmpty(Jedis node) {
-        JedisRedlock.markKnownEmpty(node, OverJedis.PREFIX);
-        JedisRedlock.markKnownEmpty(node, "");
+    private static RedisNodes.Builder nodes() {
+        return RedisNodes.builder().knownEmptyFor(OverJedis.PREFIX, "").failureTimeout(Duration.ofSeconds(8));
     }
 
     /** The contract as kept over Jedis. */
@@ -65,9 +82,9 @@ final class RedlockContractIT {
     }
 
     @Nested
-    final class InResp3 extends OverJedis {
+    final class OnFiveNodesInResp3 extends OverJedis {
         @RegisterExtension
-        static final RedisNodesExtension REDIS = embedded(3);
+        static final RedisNodesExtension REDIS = embedded(5);
 
         @Override
         JedisOptionsBuilder options() {
@@ -76,9 +93,22 @@ final class RedlockContractIT {
     }
 
     @Nested
-    final class OnFiveNodes extends OverJedis {
+    final class InARedisCluster extends OverJedis {
         @RegisterExtension
-        static final RedisNodesExtension REDIS = embedded(5);
+        static final RedisNodesExtension REDIS = RedisNodesExtension.of(nodes().cluster());
+    }
+
+    @Nested
+    @Order(Integer.MAX_VALUE)
+    final class BehindSentinel extends OverJedis {
+        @RegisterExtension
+        static final ParameterResolver REDIS = new TypeBasedParameterResolver<RedisNodes>() {
+            @Override
+            public RedisNodes resolveParameter(ParameterContext parameter, ExtensionContext context) {
+                sentinelGroup.recover();
+                return sentinelGroup;
+            }
+        };
     }
 
     @Nested

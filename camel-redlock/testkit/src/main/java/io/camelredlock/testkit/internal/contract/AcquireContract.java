@@ -43,8 +43,8 @@ public interface AcquireContract extends Contract {
         Lease lease = setting().engine().tryAcquire("orders").orElseThrow();
 
         for (RedisNode node : setting().answering()) {
-            Fixture.await().until(() -> node.pttl(setting().key("orders")) > 0); // its grant may come late
-            long kept = node.pttl(setting().key("orders"));
+            Fixture.await().until(() -> node.pttl(setting().key(node, "orders")) > 0); // its grant may come late
+            long kept = node.pttl(setting().key(node, "orders"));
             assertThat(lease.remaining().toMillis()).isPositive().isLessThanOrEqualTo(kept);
         }
     }
@@ -62,7 +62,7 @@ public interface AcquireContract extends Contract {
 
     private List<String> values(String resource) {
         return setting().answering().stream()
-                .map(node -> node.get(setting().key(resource)).orElse("none"))
+                .map(node -> node.get(setting().key(node, resource)).orElse("none"))
                 .toList();
     }
 
@@ -145,7 +145,7 @@ public interface AcquireContract extends Contract {
 
         lease.release();
         setting().assertGone("orders");
-        keys.remove(setting().key("orders"));
+        setting().answering().forEach(node -> keys.remove(setting().key(node, "orders")));
         assertThat(keys()).isEqualTo(keys);
     }
 

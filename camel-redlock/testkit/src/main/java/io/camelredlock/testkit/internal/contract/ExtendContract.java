@@ -86,12 +86,12 @@ public interface ExtendContract extends Contract {
             setting().assertKeptFor(Fixture.TTL, "orders", start);
         }
 
-        RedisNode one = setting().answering().get(0);
-        one.command("DEL", setting().key("orders"));
+        RedisNode node = setting().answering().get(0);
+        node.command("DEL", setting().key(node, "orders"));
         lease.extend(Fixture.TTL);
 
-        Fixture.await().until(() -> one.pttl(setting().key("orders")) > 0);
-        assertThat(one.pttl(setting().key("orders"))).isLessThanOrEqualTo(Fixture.TTL.toMillis());
+        Fixture.await().until(() -> node.pttl(setting().key(node, "orders")) > 0);
+        assertThat(node.pttl(setting().key(node, "orders"))).isLessThanOrEqualTo(Fixture.TTL.toMillis());
         assertThat(lease.isValid()).isTrue();
         lease.release();
         setting().assertGone("orders");

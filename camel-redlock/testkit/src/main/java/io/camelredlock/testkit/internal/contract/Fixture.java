@@ -8,9 +8,11 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
+import io.camelredlock.testkit.internal.replication.ClusterShards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +70,7 @@ public class Fixture implements AutoCloseable {
     /** Returns the keys of a node, except those that engines write when they connect. */
     static Set<String> keysOf(RedisNode node) {
         return node.keys().stream()
-                .filter(key -> !key.endsWith("-node:marker") && !key.endsWith("-node:clients"))
+                .filter(key -> !key.matches(".*-node:(marker|epoch|clients)"))
                 .collect(Collectors.toSet());
     }
 
@@ -81,9 +83,39 @@ public class Fixture implements AutoCloseable {
         return nodes.size() / 2 + 1;
     }
 
-    /** The key that stands for a lock on the nodes. */
-    String key(String resource) {
-        return PREFIX + resource;
+    /** Returns the key of a lock on this node. */
+    String key(RedisNode node, String resource) {
+        return tag(node) + PREFIX + resource;
+    }
+
+    /** In a cluster of three shards, each master holds one cell. */
+    String tag(RedisNode node) {
+        return nodes.addresses().startsWith("redis-cluster:")
+                ? ClusterShards.CELLS.get(nodes.all().indexOf(node))
+                : "";
+    }
+
+    /** A way to silence all nodes for an engine that uses these addresses. The engine reports the nodes by these names. */
+    record Outage(String addresses, Runnable begin, Runnable end, List<String> names) {}
+
+    /** Freezes replicated masters, because their witnesses would lead the engine around a proxy. */
+    Outage outage() {
+        if (nodes.addresses().contains("://")) {
+            List<String> names = nodes.stream()
+                    .map(node -> tag(node).isEmpty() ? "mymaster" : tag(node))
+                    .toList();
+            return new Outage(
+                    nodes.addresses(),
+                    () -> nodes.forEach(RedisNode::freeze),
+                    () -> nodes.forEach(RedisNode::thaw),
+                    names);
+        }
+        NodeLinks links = nodes.links();
+        return new Outage(
+                links.addresses(),
+                links::cut,
+                links::heal,
+                links.all().stream().map(FaultProxy::address).toList());
     }
 
     /** An engine that is connected. */
@@ -96,8 +128,8 @@ public class Fixture implements AutoCloseable {
     }
 
     /** An engine that can be cut off from its nodes, with a {@link #BRIEF} ttl. */
-    Redlock engine(NodeLinks links) {
-        return engine(links.addresses(), PREFIX, options -> shortLived(options, BRIEF));
+    Redlock engine(Outage outage) {
+        return engine(outage.addresses(), PREFIX, options -> shortLived(options, BRIEF));
     }
 
     /** A lease of somebody else. */
@@ -111,9 +143,12 @@ public class Fixture implements AutoCloseable {
     }
 
     Redlock engine(String addresses, String keyPrefix, UnaryOperator<RedlockOptionsBuilder> change) {
-        RedlockOptionsBuilder options = patient(RedlockOptions.builder(), TTL);
-        Redlock engine =
-                connector.connect(addresses, keyPrefix, change.apply(options).build());
+        RedlockOptions options =
+                change.apply(patient(RedlockOptions.builder(), TTL)).build();
+        if (addresses.startsWith("redis-sentinel:")) {
+            nodes.replication().awaitUptime(options.longestMaxTtl().plus(options.drift())); // S-M5
+        }
+        Redlock engine = connector.connect(addresses, keyPrefix, options);
         engines.add(engine);
         await().untilAsserted(() -> assertThat(conditions(engine)).containsOnly("ok"));
         return engine;
@@ -162,7 +197,7 @@ public class Fixture implements AutoCloseable {
         for (RedisNode node : answering) {
             await().untilAsserted(
                             () -> { // the slowest node may not have executed the command yet
-                                long left = node.pttl(key(resource));
+                                long left = node.pttl(key(node, resource));
                                 long elapsed = (System.nanoTime() - sinceNanos) / 1_000_000;
                                 assertThat(left)
                                         .as(
@@ -176,13 +211,13 @@ public class Fixture implements AutoCloseable {
     /** Waits until no answering node has these locks. */
     void assertGone(String... resources) {
         for (String resource : resources) {
-            answering.forEach(node -> await().until(() -> node.pttl(key(resource)) == -2));
+            answering.forEach(node -> await().until(() -> node.pttl(key(node, resource)) == -2));
         }
     }
 
     /** Deletes the keys of a lock on all nodes that answer, as an operator could. */
     void destroy(String resource) {
-        answering.forEach(node -> node.command("DEL", key(resource)));
+        answering.forEach(node -> node.command("DEL", key(node, resource)));
     }
 
     @Override

@@ -36,7 +36,7 @@ public interface NamesContract extends Contract {
             assertThat(lease.resources()).containsExactly(name);
             assertThat(redlock.tryAcquire(name)).as("held: %s", name).isEmpty();
             for (RedisNode node : setting().answering()) {
-                Fixture.await().until(() -> node.pttl(setting().key(name)) > 0);
+                Fixture.await().until(() -> node.pttl(setting().key(node, name)) > 0);
             }
             lease.release();
             setting().assertGone(name);
@@ -64,11 +64,13 @@ public interface NamesContract extends Contract {
         Lease lease = redlock.tryAcquire("orders").orElseThrow();
 
         for (RedisNode node : setting().answering()) {
-            Fixture.await().until(() -> node.get("orders").isPresent());
+            Fixture.await().until(() -> node.get(setting().tag(node) + "orders").isPresent());
         }
         assertThat(redlock.tryAcquire("orders")).isEmpty();
         lease.release();
-        setting().answering().forEach(node -> Fixture.await().until(() -> node.pttl("orders") == -2));
+        setting()
+                .answering()
+                .forEach(node -> Fixture.await().until(() -> node.pttl(setting().tag(node) + "orders") == -2));
     }
 
     @Test

@@ -12,7 +12,6 @@ import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.Vote;
-import io.camelredlock.testkit.NodeLinks;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -22,9 +21,9 @@ public interface OutcomeContract extends Contract {
 
     @Test
     default void l33_tooFewAnswersAreNoContentionAndEachNodesReasonIsTold() {
-        NodeLinks links = setting().nodes().links();
-        Redlock redlock = setting().engine(links);
-        links.cut();
+        Fixture.Outage outage = setting().outage();
+        Redlock redlock = setting().engine(outage);
+        outage.begin().run();
 
         QuorumUnreachableException unknown =
                 catchThrowableOfType(QuorumUnreachableException.class, () -> redlock.tryAcquire("orders"));
@@ -35,16 +34,16 @@ public interface OutcomeContract extends Contract {
             assertThat(vote.answer().reason()).isNotBlank();
         });
         assertThat(unknown).hasMessageContaining("acquire").hasMessageContaining("orders");
-        links.all().forEach(link -> assertThat(unknown).hasMessageContaining(link.address()));
+        outage.names().forEach(name -> assertThat(unknown).hasMessageContaining(name));
     }
 
     @Test
     default void anExtensionThatNobodyAnswersIsUnknownUntilTheDeadlineAndThenTheLeaseIsLost()
             throws InterruptedException {
-        NodeLinks links = setting().nodes().links();
-        Redlock redlock = setting().engine(links);
+        Fixture.Outage outage = setting().outage();
+        Redlock redlock = setting().engine(outage);
         Lease lease = redlock.acquire(redlock.request("orders")).orElseThrow();
-        links.cut();
+        outage.begin().run();
 
         assertThatThrownBy(() -> lease.extend(Fixture.BRIEF))
                 .isInstanceOf(QuorumUnreachableException.class)

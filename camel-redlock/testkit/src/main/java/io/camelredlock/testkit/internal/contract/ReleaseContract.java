@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Release;
-import io.camelredlock.testkit.NodeLinks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -74,14 +73,14 @@ public interface ReleaseContract extends Contract {
 
     @Test
     default void l50_aReleaseThatNobodyAnsweredCanBeRepeated() {
-        NodeLinks links = setting().nodes().links();
-        Redlock redlock = setting().engine(links.addresses(), Fixture.PREFIX, options -> options);
+        Fixture.Outage outage = setting().outage();
+        Redlock redlock = setting().engine(outage.addresses(), Fixture.PREFIX, options -> options);
         Lease lease = redlock.tryAcquire("orders").orElseThrow();
-        links.cut();
+        outage.begin().run();
         assertThatCode(lease::close).doesNotThrowAnyException();
         assertThat(lease.isValid()).as("given up all the same").isFalse();
 
-        links.heal();
+        outage.end().run();
 
         assertThat(lease.release()).isEqualTo(Release.RELEASED);
         setting().assertGone("orders");

@@ -36,7 +36,7 @@ public interface WaitingContract extends Contract {
 
     private boolean isWatched() {
         long watching = setting().answering().stream()
-                .filter(node -> node.ask(jedis -> jedis.pubsubNumSub(setting().key("orders"))).values().stream()
+                .filter(node -> node.ask(jedis -> jedis.pubsubNumSub(setting().key(node, "orders"))).values().stream()
                                 .mapToLong(Long::longValue)
                                 .sum()
                         > 0)

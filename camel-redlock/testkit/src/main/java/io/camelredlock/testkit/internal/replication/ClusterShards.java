@@ -20,8 +20,10 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 /** A Redis Cluster with evenly divided slots. The cluster bus runs through proxies, so that single nodes can be cut off from it. */
 public final class ClusterShards extends Shards {
 
+    /** The hash tags under which an engine stores the three copies of a lock (S-K1). */
+    public static final List<String> CELLS = List.of("{um}", "{sm}", "{pm}");
+
     private static final int SLOTS = 16_384;
-    private static final List<String> CELLS = List.of("{um}", "{sm}", "{pm}");
 
     /** Every message on the bus starts with this signature, and its header holds the id of the sender. */
     private static final String ANY_SENDER = "RCmb";
