@@ -49,7 +49,13 @@ public final class FailoverExample {
                 case "" -> new Deployment("", "5 Redis nodes", nodes.nodes(5), Story::onIndependentNodes);
                 case "--sentinel" ->
                     new Deployment("-sentinel", "Redis Sentinel", nodes.sentinel(), Story::behindSentinel);
-                case "--cluster" -> new Deployment("-cluster", "Redis Cluster", nodes.cluster(), Story::inCluster);
+                // With full coverage, all shards refuse writes while one of them has no master.
+                case "--cluster" ->
+                    new Deployment(
+                            "-cluster",
+                            "Redis Cluster",
+                            nodes.cluster().arguments("--cluster-require-full-coverage", "no"),
+                            Story::inCluster);
                 default ->
                     throw new IllegalArgumentException(
                             "unexpected '" + option + "'; usage: [--sentinel | --cluster] [break-safety]");
