@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.script.ClusterId;
 import io.camelredlock.jedis.internal.topology.NodeUri;
 import io.camelredlock.jedis.internal.topology.NodeUriParser;
@@ -142,15 +141,6 @@ public record JedisOptions(
         return new JedisOptionsBuilder();
     }
 
-    /** The addresses of both lists as values, each once, those of {@code nodes} first. */
-    List<NodeAddress> addresses() {
-        return Stream.of(nodes, previousNodes)
-                .flatMap(List::stream)
-                .distinct()
-                .map(node -> NodeAddress.parse("nodes", node))
-                .toList();
-    }
-
     private static void checkLists(List<NodeUri> current, List<NodeUri> previous) {
         if (current.isEmpty()) {
             throw new IllegalArgumentException("nodes is empty; give at least one host:port");
@@ -204,7 +194,7 @@ public record JedisOptions(
 
     private static void checkProxy(String username, int database, WireProtocol protocol) {
         if (!username.isEmpty() || database != 0) {
-            throw new IllegalArgumentException("proxy nodes know neither username nor database; leave both out");
+            throw new IllegalArgumentException("proxy nodes support neither username nor database; leave both out");
         }
         if (protocol != WireProtocol.RESP2) {
             throw new IllegalArgumentException("proxy nodes speak RESP2 only; leave protocol out, not " + protocol);

@@ -14,29 +14,30 @@ import java.util.concurrent.ThreadFactory;
 import redis.clients.jedis.Jedis;
 
 /**
- * Puts an engine on Redis nodes together. Stateless.
+ * Creates engines on Redis. Stateless.
  *
- * <p>It has one thread per node, one more per node once somebody waits for a release, and one for its timers; they end when
- * the engine is closed.
+ * <p>An engine has one thread for its timers and one per node, plus another per node once a caller waits for a release. Each
+ * Sentinel, each node of a Redis Cluster and a credentials provider add one more, and the check of an address briefly uses one.
+ * All end when the engine closes.
  */
 public final class JedisRedlock {
 
     private JedisRedlock() {}
 
     /**
-     * An engine that connects in the background from now on; it is no error if no node can be reached.
+     * Creates an engine that connects in the background. Unreachable nodes are not an error.
      *
-     * @param nodes how the nodes are reached
-     * @param options what the engine is to do
-     * @param threads makes the engine's threads; daemon threads do not keep the JVM alive
-     * @param callbacks runs listeners and continuations of the user's; is not shut down with the engine
+     * @param nodes how to reach the nodes
+     * @param options the options of the engine
+     * @param threads creates the engine's threads; daemon threads do not keep the JVM alive
+     * @param callbacks runs the user's listeners and continuations; the engine does not shut it down
      */
     public static Redlock connect(
             JedisOptions nodes, RedlockOptions options, ThreadFactory threads, Executor callbacks) {
         return connect(nodes, options, threads, callbacks, Metrics.NONE);
     }
 
-    /** The same, telling metrics what the engine does. */
+    /** Creates an engine that also reports to {@code metrics}. */
     public static Redlock connect(
             JedisOptions nodes, RedlockOptions options, ThreadFactory threads, Executor callbacks, Metrics metrics) {
         Environment environment = Environment.system(threads, callbacks).withMetrics(metrics);
@@ -54,23 +55,21 @@ public final class JedisRedlock {
     }
 
     /**
-     * Marks a node as one that has never held a lock, so that the first holder need not wait until nobody can hold any more.
-     * For a node that is new, before the first client connects; for tests and demonstrations, mostly, as it saves one wait of
-     * {@code maxTtl} in the life of a node.
+     * Marks a new node as one that has never held a lock, so that the first holder skips the takeover wait. Call it before the
+     * first client connects. It saves one wait in the life of a node, which matters mostly in tests and demonstrations.
      *
-     * <p><strong>Never</strong> call it for a node that may have lost its memory: not in a script that runs at every start of
-     * the server, not after a restart, not after a flush. Two holders at once would be the price. A node is found out only if
-     * it still has traces of its service.
+     * <p><strong>Never</strong> call it for a node that may have lost its data: not in a start-up script, not after a restart, not
+     * after a flush. Two clients could then hold one lock. This method detects a used node only if some of its keys remain.
      *
-     * @param node a connection to it, with the database that the engine uses selected; stays open
-     * @param keyPrefix as the engine has it
-     * @throws IllegalStateException if the node has served before, or is none that may vote
+     * @param node a connection with the engine's database selected; it stays open
+     * @param keyPrefix the engine's key prefix
+     * @throws IllegalStateException if the node has served before or must not vote
      */
     public static void markKnownEmpty(Jedis node, String keyPrefix) {
         DataMarker.markKnownEmpty(node, new Keys(keyPrefix));
     }
 
-    /** An engine with daemon threads of its own, for use without a container. */
+    /** Creates an engine with its own daemon threads, for use without a container. */
     public static Redlock connect(JedisOptions nodes, RedlockOptions options) {
         StandaloneThreads threads = new StandaloneThreads();
         Executor loops = loop -> threads.newThread(loop).start();

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis;
 
-/** Which version of its protocol a node is spoken to in. What is asked and answered is the same. Immutable. */
+/** The version of the Redis protocol. The engine works the same with both. Immutable. */
 public enum WireProtocol {
-    /** What every server, and every proxy, speaks; nothing is said about it. The default. */
+    /** The default, which every server and proxy supports. */
     RESP2,
-    /** Asked for at the beginning of each connection, by {@code HELLO 3}; for servers that want it. */
+    /** Requested with {@code HELLO 3} on the connections that carry locks and notifications. */
     RESP3
 }

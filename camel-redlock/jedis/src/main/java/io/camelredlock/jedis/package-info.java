@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** One Redis node, spoken to over Jedis. */
+/** Connects the engine to Redis through Jedis. */
 @NullMarked
 package io.camelredlock.jedis;
 

@@ -4,6 +4,8 @@ package io.camelredlock.jedis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.camelredlock.core.Node;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.script.ClusterId;
 import java.time.Duration;
@@ -21,7 +23,7 @@ class JedisOptionsTest {
                 .build();
 
         assertThat(options.nodes()).containsExactly("one:6379", "two:6380", "rediss://three:6381", "[::1]:6382");
-        assertThat(options.addresses())
+        assertThat(options.nodes().stream().map(node -> NodeAddress.parse("nodes", node)))
                 .contains(new NodeAddress("three", 6381, true), new NodeAddress("::1", 6382, false));
     }
 
@@ -168,7 +170,9 @@ class JedisOptionsTest {
                 .previousNodes("a:1,b:1,c:1")
                 .build();
 
-        assertThat(options.addresses()).extracting(NodeAddress::toString).containsExactly("a:1", "b:1", "d:1", "c:1");
+        assertThat(JedisNodes.create(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER))
+                .extracting(Node::name)
+                .containsExactly("a:1", "b:1", "d:1", "c:1");
         assertThat(ClusterId.previous(options))
                 .isEqualTo(JedisOptions.builder().nodes("c:1,b:1,a:1").build().clusterId());
     }

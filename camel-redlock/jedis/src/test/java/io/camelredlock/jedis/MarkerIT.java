@@ -22,6 +22,7 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.InfoReply;
+import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.MaintenanceCalls;
@@ -140,7 +141,8 @@ class MarkerIT extends SingleNodeFixture {
     /** The marker that the node then has. */
     private String answer(CommandArguments call) {
         JedisOptions options = Engines.options().nodes(redis.address()).build();
-        try (NodeConnection connection = new NodeConnection(options.addresses().get(0), options)) {
+        try (NodeConnection connection =
+                new NodeConnection(NodeAddress.parse("nodes", options.nodes().get(0)), options)) {
             connection.open();
             connection.sendCommand(call);
             connection.flush();

@@ -14,6 +14,7 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
 import io.camelredlock.jedis.internal.connection.Cause;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
+import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.node.Handshake;
 import io.camelredlock.testkit.RedisNode;
@@ -162,14 +163,15 @@ class NodePeersIT {
         JedisOptions options = Engines.at(redis.address()).build();
         Handshake handshake =
                 new Handshake(options, new CredentialsSource(options, Runnable::run, Conversation.TICKER));
-        try (NodeConnection first = handshake.newConnection(options.addresses().get(0))) {
+        try (NodeConnection first = handshake.newConnection(
+                NodeAddress.parse("nodes", options.nodes().get(0)))) {
             first.open();
             handshake.forCommands(first);
         }
         redis.kill();
         try (ServerSocket dying = new ServerSocket(redis.port(), 50, InetAddress.getLoopbackAddress());
-                NodeConnection second =
-                        handshake.newConnection(options.addresses().get(0))) {
+                NodeConnection second = handshake.newConnection(
+                        NodeAddress.parse("nodes", options.nodes().get(0)))) {
             Thread peer = new Thread(() -> hangUpOnAll(dying));
             peer.start();
             second.open();

@@ -8,6 +8,7 @@ import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
+import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.node.Batch;
@@ -34,7 +35,8 @@ final class PassiveSession implements AutoCloseable {
         JedisOptions options = settings.jedis();
         Handshake handshake =
                 new Handshake(options, new CredentialsSource(options, Runnable::run, Conversation.TICKER));
-        connection = handshake.newConnection(options.addresses().get(0));
+        connection = handshake.newConnection(
+                NodeAddress.parse("nodes", options.nodes().get(0)));
         scripts = new ScriptCalls(settings);
         callbacks = new Callbacks(JedisNodes.create(options, settings.engine(), Runnable::run, Conversation.TICKER)
                 .get(0));

@@ -6,6 +6,7 @@ import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Ticker;
+import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.node.Batch;
@@ -45,7 +46,8 @@ final class RecordedBatch {
     }
 
     void run() {
-        try (NodeConnection connection = new NodeConnection(options.addresses().get(0), options)) {
+        try (NodeConnection connection =
+                new NodeConnection(NodeAddress.parse("nodes", options.nodes().get(0)), options)) {
             connection.open();
             batch.run(connection);
         }

@@ -4,7 +4,7 @@ package io.camelredlock.jedis.internal.connection;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** The pauses between attempts to connect: twice as long each time up to a limit, and never quite the same for two clients. */
+/** Exponential backoff with jitter between attempts to connect. */
 public final class Backoff {
 
     private static final long FIRST_NANOS = Duration.ofMillis(50).toNanos();
@@ -17,14 +17,14 @@ public final class Backoff {
         this.random = random;
     }
 
-    /** The next pause: between half of its length and all of it. */
+    /** Returns between half and all of the current pause, then doubles the pause. */
     public long nextNanos() {
         long pause = nextNanos / 2 + random.nextLong(nextNanos / 2 + 1);
         nextNanos = Math.min(2 * nextNanos, LONGEST_NANOS);
         return pause;
     }
 
-    /** The attempt was a success. */
+    /** Starts again with the shortest pause. */
     public void reset() {
         nextNanos = FIRST_NANOS;
     }

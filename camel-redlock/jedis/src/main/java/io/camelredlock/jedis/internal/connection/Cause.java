@@ -11,12 +11,12 @@ import javax.net.ssl.SSLException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Says in an operator's words why a connection failed. */
+/** Explains to an operator why a connection failed. */
 public final class Cause {
 
     private static final String CLOSED = "it closed the connection";
 
-    /** How Jedis calls an answer that begins with the first byte of an alert of TLS. */
+    /** Jedis' message for a reply that begins like a TLS alert. */
     private static final String TLS_ALERT = "Unknown reply: " + (char) 0x15;
 
     private Cause() {}
@@ -38,7 +38,7 @@ public final class Cause {
         return message.startsWith("Unexpected end of stream") ? CLOSED : message;
     }
 
-    /** What it means when a connection without TLS fails before its first answer. */
+    /** Suggests TLS if a plain connection closes before its first reply. */
     static JedisConnectionException ofFirst(JedisConnectionException failure) {
         String cause = of(failure);
         boolean isHungUp = failure.getCause() instanceof SocketException || cause.equals(CLOSED);

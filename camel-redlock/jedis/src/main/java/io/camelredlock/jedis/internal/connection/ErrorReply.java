@@ -9,27 +9,27 @@ import java.util.regex.Pattern;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * What an error reply of a node means, in words an operator can act on.
+ * The meaning of an error reply.
  *
- * @param concerns what is to be doubted after it
- * @param isIneligible whether such a node must not vote, rather than merely did not
- * @param reason the words; never a credential or a token
+ * @param concerns what the error affects
+ * @param isIneligible whether the node must not vote, as opposed to having failed once
+ * @param reason an explanation for operators, without credentials or tokens
  */
 public record ErrorReply(Concern concerns, boolean isIneligible, String reason) {
 
-    /** How far the trouble reaches. */
+    /** The scope of an error, narrowest first. */
     public enum Concern {
         /** This call alone. */
         CALL,
-        /** What the node tells of the members; perhaps also every grant. */
+        /** The member list, and perhaps every grant. */
         MEMBERS,
         /** Every call for the time being. */
         NODE,
         /** Every call, until the cluster serves the slot again or names another master (S-K3). */
         SLOT,
-        /** What the node is: it has to be inspected again. */
+        /** The server's role, which needs a new inspection. */
         ROLE,
-        /** The connection: it is of no use. */
+        /** The connection, which is now useless. */
         CONNECTION
     }
 
@@ -38,7 +38,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
 
     private static final int LONGEST_QUOTE = 200;
 
-    /** The codes that are told apart. In scripts, Redis 6.2 puts them behind words of its own. */
+    /** The codes can stand anywhere, because Redis 6.2 prefixes errors in scripts with its own text. */
     private static final Pattern CODE =
             Pattern.compile("\\b(READONLY|MASTERDOWN|LOADING|MOVED|ASK|TRYAGAIN|CLUSTERDOWN|CROSSSLOT|OOM"
                     + "|MISCONF|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|DENIED|BUSY|WRONGTYPE|NOSCRIPT)\\b");
@@ -47,7 +47,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
     private static final String CLUSTER_DOWN =
             "its Redis Cluster is down (CLUSTERDOWN); with cluster-require-full-coverage no, healthy shards keep voting";
 
-    /** All that an ACL user needs to be allowed, besides the keys and channels. */
+    /** The commands that an ACL user needs. */
     public static final String PERMISSIONS = MissingPermission.COMMANDS;
 
     public static ErrorReply of(JedisDataException error) {
@@ -84,13 +84,13 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         };
     }
 
-    /** When the node itself has no error, but a script found it unfit: for one resource, or at all. */
+    /** A script refused the command, for one resource or for all. */
     public static ErrorReply ofScript(Answer refusal) {
         boolean isOneCounter = refusal.reason().startsWith(COUNTER_REASON);
         return new ErrorReply(isOneCounter ? Concern.CALL : Concern.NODE, true, refusal.reason());
     }
 
-    /** When a node said behind a batch that it is something else by now. */
+    /** The INFO after a batch showed that the server's role has changed. */
     public static ErrorReply ofRole(String refusal) {
         return role(refusal);
     }
@@ -99,19 +99,19 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         return reason.startsWith(NO_PERMISSION);
     }
 
-    /** The answer to the call that met it. */
+    /** The answer to the failed call. */
     public Answer answer() {
         return isIneligible ? Answer.ineligible(reason) : Answer.failed(reason);
     }
 
-    /** The same, but what the node does not do for the members, it may do for a lease. */
+    /** Narrows the scope for the member list: a server that refuses it may still grant leases. */
     public ErrorReply met(Verb verb) {
         return verb == Verb.STAND && concerns == Concern.NODE
-                ? new ErrorReply(Concern.MEMBERS, isIneligible, "it does not tell the members: " + reason)
+                ? new ErrorReply(Concern.MEMBERS, isIneligible, "it cannot list the members: " + reason)
                 : this;
     }
 
-    /** The same, with the keys it may be about. */
+    /** Adds the keys that may have caused the error. */
     public ErrorReply among(List<String> keys) {
         return new ErrorReply(concerns, isIneligible, reason + "; one of " + String.join(", ", keys));
     }
@@ -136,7 +136,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         return node("error reply: " + quote(message));
     }
 
-    /** The server's words, without the arguments that some repeat: they may be secrets. */
+    /** The server's message without the repeated arguments, which may be secrets. */
     private static String quote(String message) {
         int arguments = message.indexOf(", with args beginning");
         String words = (arguments < 0 ? message : message.substring(0, arguments)).replaceAll("\\p{Cntrl}", " ");

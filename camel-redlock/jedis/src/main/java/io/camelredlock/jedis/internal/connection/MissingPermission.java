@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** A node refused something that its ACL user may not do. The message names what is missing and the line that allows it. */
+/** The ACL user lacks a permission. The message names it and the command that grants it. */
 public final class MissingPermission extends JedisDataException {
 
     private static final long serialVersionUID = 1L;
 
-    /** All that an ACL user needs to be allowed, besides the keys and channels. */
+    /** The commands that an ACL user needs. */
     static final String COMMANDS =
             "+auth +hello +client|setname +eval +evalsha +info +ping +script|load +select +subscribe"
                     + " +unsubscribe +time +get +set +del +pttl +pexpire +hset +hmget +hdel +zadd +zrem +zrange"
@@ -28,7 +28,7 @@ public final class MissingPermission extends JedisDataException {
         super(message);
     }
 
-    /** The same error, or what it means if it is about a permission. */
+    /** Explains a permission error, and returns any other error unchanged. */
     static JedisDataException explained(JedisDataException error, JedisOptions options, Credentials user) {
         String message = String.valueOf(error.getMessage());
         return REFUSAL.matcher(message).find() ? new MissingPermission(missing(message, options, user)) : error;

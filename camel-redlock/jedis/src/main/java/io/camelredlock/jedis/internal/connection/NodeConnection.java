@@ -10,10 +10,10 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * A Jedis connection that is opened once and never by itself: one that Jedis reopened would be unauthenticated, uninspected
- * and out of order. Jedis' own greeting is not used either, as each version has another one.
+ * A Jedis connection that never reconnects. A connection that Jedis reopened would skip authentication and inspection, and
+ * could reorder commands. This class also skips Jedis' handshake, which differs in each version.
  *
- * <p>One thread writes, one thread reads; they may be the same.
+ * <p>At most one thread writes and one reads at a time.
  */
 public final class NodeConnection extends Connection implements Sleeper {
 
@@ -29,7 +29,7 @@ public final class NodeConnection extends Connection implements Sleeper {
         this(address, options, !address.tls());
     }
 
-    /** {@code mayWantTls}: what it means if the node hangs up before its first answer. */
+    /** {@code mayWantTls}: whether to suggest TLS if the server closes the connection before its first reply. */
     public NodeConnection(NodeAddress address, JedisOptions options, boolean mayWantTls) {
         this(new NodeSocket(address, options), options, mayWantTls);
     }
@@ -119,7 +119,7 @@ public final class NodeConnection extends Connection implements Sleeper {
         }
     }
 
-    /** Sleeps until something comes in, for the thread that reads; no reply must be due. */
+    /** Blocks the reading thread until input arrives. */
     @Override
     public void sleep(long nanos) {
         hasInput = socket.sleep(nanos);
@@ -130,12 +130,12 @@ public final class NodeConnection extends Connection implements Sleeper {
         socket.wake();
     }
 
-    /** Whether something came in during the last sleep, which nobody had asked for. */
+    /** Whether unread input arrived during the last sleep. */
     public boolean hasInput() {
         return hasInput;
     }
 
-    /** Whether that was the node hanging up, as far as can be known; asked once. */
+    /** Whether that input was the end of the stream. Only the first call after a sleep can return true. */
     public boolean isHungUp() {
         boolean isToBeAsked = hasInput;
         hasInput = false;

@@ -18,9 +18,8 @@ import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * The socket of one connection. Jedis' own factory is not used for three reasons: a connection that is being made cannot be
- * ended from outside, the time-out does not cover every TLS handshake, and before version 8 a certificate is accepted for
- * any host.
+ * The socket of one connection. Jedis' own factory does not fit: it cannot abort a connect, its timeout misses some TLS
+ * handshakes, and before version 8 it accepts a certificate for any host.
  */
 public final class NodeSocket implements JedisSocketFactory {
 
@@ -34,7 +33,7 @@ public final class NodeSocket implements JedisSocketFactory {
         this.options = options;
     }
 
-    /** Connects to the first address of the host that answers; the name is looked up anew. */
+    /** Resolves the host name again and connects to the first address that answers. */
     @Override
     public Socket createSocket() {
         JedisConnectionException failure = new JedisConnectionException("the name has no address");
@@ -56,7 +55,7 @@ public final class NodeSocket implements JedisSocketFactory {
         close();
     }
 
-    /** Sleeps until something comes in (true), somebody wakes it, or the time is over. */
+    /** Sleeps until input arrives (true), {@link #wake} is called, or the time is over. */
     boolean sleep(long nanos) {
         try {
             return connected().sleep(nanos);
@@ -73,9 +72,7 @@ public final class NodeSocket implements JedisSocketFactory {
         }
     }
 
-    /**
-     * Whether what came in unasked is the node hanging up. Under TLS it is not known, since messages of TLS come in unasked, too.
-     */
+    /** Whether unexpected input is the end of the stream. Always false with TLS, which sends messages of its own. */
     boolean isHungUp() {
         try {
             return !address.tls() && connected().readNow(ByteBuffer.allocate(1)) != 0;
@@ -119,7 +116,7 @@ public final class NodeSocket implements JedisSocketFactory {
         try {
             secure.startHandshake();
         } catch (SocketTimeoutException silent) {
-            throw new SSLException("no answer to its handshake in time; is TLS spoken there?", silent);
+            throw new SSLException("no answer to its handshake in time; does that port use TLS?", silent);
         }
         if (options.hostnameVerifier() != null
                 && !options.hostnameVerifier().verify(address.host(), secure.getSession())) {
@@ -147,7 +144,7 @@ public final class NodeSocket implements JedisSocketFactory {
         try {
             present.close();
         } catch (IOException ignored) {
-            // it is gone either way
+            // The socket is unusable either way.
         }
     }
 }

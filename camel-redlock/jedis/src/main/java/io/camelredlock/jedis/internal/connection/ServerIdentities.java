@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Which server each configured node turned out to be. A server that goes by two names votes once: by the one that
- * stands first in the list, whichever connected first (S-N2). Shared by the nodes of one engine, safe for use by several
- * threads.
+ * Records which server each node of an engine reached. A server with two addresses votes only for the node that is listed first
+ * (S-N2). Safe for use by several threads.
  */
 public final class ServerIdentities {
 
@@ -30,7 +29,7 @@ public final class ServerIdentities {
         }
     }
 
-    /** The node with that index speaks to the server with that run id; empty if it is not connected or cannot know. */
+    /** Records the run id of a node's server; empty if the node is disconnected or the id is unknown. */
     public synchronized void claim(int index, String runId) {
         runIds.set(index, runId);
         for (int each = 0; each < names.size(); each++) {
@@ -38,7 +37,7 @@ public final class ServerIdentities {
         }
     }
 
-    /** Why the node with that index does not vote, if its server is another node's already. Cheap. */
+    /** The refusal of a node whose server already votes for another node. Cheap. */
     public Optional<Answer> refused(int index) {
         return refusals.get(index);
     }
@@ -56,7 +55,7 @@ public final class ServerIdentities {
         for (int earlier = 0; earlier < index && !runId.isEmpty(); earlier++) {
             if (runIds.get(earlier).equals(runId)) {
                 return Optional.of(Answer.ineligible("it is the same server as node " + names.get(earlier)
-                        + ", which stands before it in nodes; each server votes once"));
+                        + ", which is listed first; each server votes once"));
             }
         }
         return Optional.empty();

@@ -9,10 +9,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells an operator what is wrong with a node: when it begins, with its cause, the same cause at most once a minute, and when it
- * is over. Safe for use by several threads.
- */
+/** Logs when a problem begins and ends, and repeats a cause at most once a minute. Safe for use by several threads. */
 public final class TroubleLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(TroubleLog.class);
@@ -22,19 +19,19 @@ public final class TroubleLog {
     private final String subject;
     private final String trouble;
     private final String relief;
-    private final Map<String, Long> toldNanos = new LinkedHashMap<>();
-    private final Set<String> toldForEver = new HashSet<>();
+    private final Map<String, Long> loggedNanos = new LinkedHashMap<>();
+    private final Set<String> loggedOnce = new HashSet<>();
     private volatile String cause = "";
-    private boolean isTold;
+    private boolean isLogged;
 
-    /** Whose trouble, what then does not work, and what does again when it is over. */
+    /** The log shows "subject trouble: cause" and later "subject relief". */
     public TroubleLog(String subject, String trouble, String relief) {
         this.subject = subject;
         this.trouble = trouble;
         this.relief = relief;
     }
 
-    /** What is wrong now, or nothing. */
+    /** The current problem, or empty. */
     public String cause() {
         return cause;
     }
@@ -45,21 +42,21 @@ public final class TroubleLog {
         }
         cause = newCause;
         if (isNews(newCause, nowNanos)) {
-            isTold = true;
+            isLogged = true;
             LOG.warn("{} {}: {}", subject, trouble, newCause);
         }
     }
 
-    /** Tells of something that is no lasting trouble. */
+    /** Logs a passing problem. */
     public synchronized void mention(String words, long nowNanos) {
         if (isNews(words, nowNanos)) {
             LOG.warn("{}: {}", subject, words);
         }
     }
 
-    /** Tells of something that will not change. */
+    /** Logs a permanent problem once. */
     public synchronized void mentionOnce(String words) {
-        if (toldForEver.add(words)) {
+        if (loggedOnce.add(words)) {
             LOG.warn("{}: {}", subject, words);
         }
     }
@@ -69,22 +66,22 @@ public final class TroubleLog {
             return;
         }
         cause = "";
-        if (isTold) {
-            isTold = false;
+        if (isLogged) {
+            isLogged = false;
             LOG.info("{} {}", subject, relief);
         }
     }
 
-    /** Whether it has not been told for a minute. */
+    /** Returns true at most once a minute for the same text. */
     public synchronized boolean isNews(String words, long nowNanos) {
-        Long told = toldNanos.get(words);
-        if (told != null && nowNanos - told < QUIET_NANOS) {
+        Long logged = loggedNanos.get(words);
+        if (logged != null && nowNanos - logged < QUIET_NANOS) {
             return false;
         }
-        toldNanos.remove(words); // so that it becomes the youngest
-        toldNanos.put(words, nowNanos);
-        if (toldNanos.size() > MOST_CAUSES) {
-            toldNanos.remove(toldNanos.keySet().iterator().next());
+        loggedNanos.remove(words); // Inserting it again makes it the newest entry.
+        loggedNanos.put(words, nowNanos);
+        if (loggedNanos.size() > MOST_CAUSES) {
+            loggedNanos.remove(loggedNanos.keySet().iterator().next());
         }
         return true;
     }

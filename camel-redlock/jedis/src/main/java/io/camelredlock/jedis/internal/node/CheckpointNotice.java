@@ -8,8 +8,8 @@ import org.crac.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells an engine of checkpoints of the process (CRaC), over which no lease may be trusted. It is the engine's
- * {@code whenClosed}, as the global context of checkpoints keeps nothing alive.
+ * Notifies an engine of CRaC checkpoints, which no lease survives. It doubles as the engine's {@code whenClosed} to stay
+ * reachable, because CRaC holds only weak references.
  */
 public final class CheckpointNotice implements Runnable {
 
@@ -25,7 +25,7 @@ public final class CheckpointNotice implements Runnable {
         whenClosed.run();
     }
 
-    /** Does nothing where {@code org.crac:crac} is not on the class path: nobody takes checkpoints without it. */
+    /** Does nothing unless {@code org.crac:crac} is on the class path. */
     public void register(Redlock engine) {
         try {
             resource = EngineResource.register(engine);
@@ -34,7 +34,7 @@ public final class CheckpointNotice implements Runnable {
         }
     }
 
-    /** All that needs the optional classes, so that the other class loads without them. */
+    /** Isolates the optional classes, so that the outer class loads without them. */
     private static final class EngineResource implements Resource {
 
         private final Redlock engine;

@@ -12,13 +12,12 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * Whether a node grants. Once it refused, only a grant shows that it does so again: a node that is out of memory still answers
- * releases. If nobody asks for a grant, the node's thread tries one, of a name that nobody uses, and gives it back at once. For the
- * thread of the node; kept from one connection to the next.
+ * Tracks whether a node grants locks. After a refusal only a grant proves recovery, because a server that is out of memory
+ * still answers releases. The node's thread therefore acquires and releases a trial lock. Confined to that thread.
  */
 public final class GrantCheck {
 
-    /** What is granted on trial. */
+    /** The name of the trial lock. */
     public static final String NAME = "camel-redlock-trial";
 
     private static final long TRIAL_MILLIS = 1_000;
@@ -32,7 +31,7 @@ public final class GrantCheck {
     private String remark = "";
     private long triedNanos;
 
-    /** A node that refuses is tried about once in each period. */
+    /** A refusing node gets about one trial per period. */
     GrantCheck(TroubleLog trouble, long periodNanos) {
         this.trouble = trouble;
         this.periodNanos = periodNanos;
@@ -43,7 +42,7 @@ public final class GrantCheck {
         trouble.over();
     }
 
-    /** {@code asked} was refused for a reason that every grant would meet. */
+    /** The server refused the command for a reason that applies to every grant. */
     void refused(Command asked, String reason, long nowNanos) {
         if (asked.verb() == Verb.ACQUIRE) {
             space = asked.resources().get(0).space();
@@ -53,13 +52,13 @@ public final class GrantCheck {
         trouble.failing(reason, nowNanos);
     }
 
-    /** Something else failed. The remark is logged only if grants do not fail as well, or the same cause would be told twice. */
+    /** Requests a trial after another failure. The remark is logged only if the trial succeeds, so that no cause appears twice. */
     void doubt(String newRemark) {
         isDoubtful = true;
         remark = newRemark;
     }
 
-    /** A new connection stands, and nothing speaks against the node but what it refused on the last one. */
+    /** A new connection clears every problem except a refusal to grant. */
     void connected() {
         isDoubtful |= isRefusing;
         if (!isRefusing) {
@@ -80,7 +79,7 @@ public final class GrantCheck {
         return List.of(call(Verb.ACQUIRE, name, token, List.of(0L)), call(Verb.UNDO, name, token, List.of()));
     }
 
-    /** The trial is over: what was doubted for another reason is told now. */
+    /** Ends the trial and logs the pending remark. */
     void tried(long nowNanos) {
         if (!remark.isEmpty()) {
             trouble.mention(remark, nowNanos);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** How a connection to one node begins: its first words are sent at once and answered at once. */
+/** Opens the connections of one node. The first commands take one round trip together. */
 public final class Handshake {
 
     private final CredentialsSource credentials;
@@ -31,12 +31,12 @@ public final class Handshake {
         this.options = options;
     }
 
-    /** A connection to the node, not opened yet. A node that has answered without TLS does not want it when it hangs up. */
+    /** Creates an unopened connection. Once the node has answered without TLS, errors no longer suggest TLS. */
     public NodeConnection newConnection(NodeAddress address) {
         return new NodeConnection(address, options, !address.tls() && !hasAnswered);
     }
 
-    /** For a connection that carries commands: signs in and asks the node what it is. */
+    /** Opens a connection for commands, authenticates and inspects the server. */
     public NodeInfo forCommands(NodeConnection connection) {
         Credentials user = credentials.fetch();
         greet(connection, user);
@@ -56,9 +56,8 @@ public final class Handshake {
     }
 
     /**
-     * Leaves the scripts with the node; one that does not take them is sent them whole. Not among the first words: those must be
-     * few enough to be written at once, or a node that hangs up on strangers is not heard to say why. A proxy has no place for
-     * them.
+     * Loads the scripts; a server that refuses gets their text with the first call. This is a separate step because the first write
+     * must be small: otherwise the client misses the error of a server that closes unauthenticated connections.
      */
     public void loadScripts(NodeConnection connection) {
         if (options.proxy()) {
@@ -72,7 +71,7 @@ public final class Handshake {
         readAny(connection, Scripts.all().size());
     }
 
-    /** For a connection that listens. */
+    /** Opens a connection for subscriptions. */
     void forSubscriptions(NodeConnection connection, Credentials user) {
         greet(connection, user);
         connection.flush();
@@ -84,28 +83,28 @@ public final class Handshake {
         return connection.authenticate(credentials.latest());
     }
 
-    /** Asks a node again what it is. */
+    /** Inspects the server again. */
     NodeInfo inspect(NodeConnection connection) {
         int questions = askAll(connection);
         connection.flush();
         return NodeInfo.of(readAny(connection, questions));
     }
 
-    /** Asks a node whether it is still a master, and so whether it is there at all. */
+    /** Checks that the server is alive and still a master. */
     NodeInfo check(NodeConnection connection) {
         ask(connection, "replication");
         connection.flush();
         return NodeInfo.of(readAny(connection, 1));
     }
 
-    /** How many replies will come. */
+    /** Returns the number of replies to expect. */
     private int askAll(NodeConnection connection) {
         List<String> sections = options.proxy() ? List.of("") : List.of("server", "replication", "persistence");
         sections.forEach(section -> ask(connection, section));
         return sections.size();
     }
 
-    /** A proxy knows nothing of INFO, but says that it is there. */
+    /** Proxies support PING but not INFO. */
     private void ask(NodeConnection connection, String section) {
         if (options.proxy()) {
             connection.send(RedisCommand.PING);
@@ -120,7 +119,7 @@ public final class Handshake {
             connection.sendAuth(user);
         }
         if (isResp3()) {
-            connection.send(RedisCommand.HELLO, "3"); // not before AUTH: a stranger is refused
+            connection.send(RedisCommand.HELLO, "3"); // The server refuses HELLO before AUTH.
         }
         if (hasName()) {
             connection.send(RedisCommand.CLIENT, "SETNAME", options.clientName());
@@ -137,7 +136,7 @@ public final class Handshake {
             readOk(connection);
         }
         if (hasName()) {
-            readAny(connection, 1); // a courtesy, for which some users lack the permission
+            readAny(connection, 1); // The name is optional, and some users may not set it.
         }
     }
 
@@ -155,7 +154,7 @@ public final class Handshake {
         }
     }
 
-    /** Errors that end every conversation are thrown, others are values. */
+    /** Throws errors that make the connection useless, and returns others as values. */
     private static List<@Nullable Object> readAny(NodeConnection connection, int replies) {
         List<@Nullable Object> read = new ArrayList<>();
         for (int i = 0; i < replies; i++) {

@@ -22,10 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One Redis server: takes commands for the thread that speaks to it, and turns them away when that is of no use. */
+/** One node of the engine. It queues commands for its thread, or refuses them while its server cannot vote. */
 public final class JedisNode implements Node {
 
-    /** A read cannot take longer than its time-out, so what is overdue by so much more hangs in a write, which has none. */
+    /** A reply that is this much later than the read timeout means that the thread is stuck in a write. */
     private static final long WRITE_GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final NodeSettings settings;
@@ -172,8 +172,8 @@ public final class JedisNode implements Node {
     }
 
     /**
-     * Starts the threads that are wanted and missing: at first, and after one could not be started or was ended by an error. Whoever
-     * asks anything of the node sees to it, as nobody else can be relied on then.
+     * Starts missing threads. Every caller does this, because after a failed start or an error no thread of the node is left to do
+     * it.
      */
     private void keepRunning() {
         if (isStarted && !queue.isClosed()) {
@@ -198,7 +198,7 @@ public final class JedisNode implements Node {
     }
 
     private boolean isOver(LoopThread ending) {
-        boolean interrupted = Thread.interrupted(); // who is interrupted closes all the same, and it does not take long
+        boolean interrupted = Thread.interrupted(); // An interrupted caller still waits; closing is quick.
         try {
             return ending.awaitEnd(settings.farewellNanos());
         } catch (InterruptedException impatient) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Whether a node takes commands now, and what it answers if not. Immutable, so that a submitter needs one read. */
 public final class NodeState {
 
-    /** The first attempt to connect is under way: commands wait for it. */
+    /** The node is connecting, and commands wait in the queue. */
     static final NodeState STARTING = new NodeState("connecting", Optional.empty(), Optional.empty());
 
     /** Connected, inspected, and fit to vote. */
@@ -24,7 +24,7 @@ public final class NodeState {
         this.releaseRefusal = releaseRefusal;
     }
 
-    /** Connected, but must not vote. What it was given before may still be released. */
+    /** The server must not vote, but it still gets releases. */
     public static NodeState ineligible(String reason) {
         return new NodeState(reason, Optional.of(Answer.ineligible(reason)), Optional.empty());
     }
@@ -42,7 +42,7 @@ public final class NodeState {
         return new NodeState(condition, refusal, refusal);
     }
 
-    /** In words, {@code ok} if it votes. */
+    /** {@code ok}, or why the node does not vote. */
     String condition() {
         return condition;
     }

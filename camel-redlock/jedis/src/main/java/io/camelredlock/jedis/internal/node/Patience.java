@@ -4,16 +4,15 @@ package io.camelredlock.jedis.internal.node;
 import java.time.Duration;
 
 /**
- * Decides when a connection has been late for so long that a new one may be better: after the time of a few votes without any answer,
- * or after a few late answers in a row. If the new connection is as late, the node itself is slow, and the next connection gets twice
- * as much time. For the thread of the node; kept from one connection to the next.
+ * Decides when to replace a slow connection: after a long silence or several late replies in a row. If the new connection is
+ * just as slow, the server is the cause, and the next one gets twice the time. Confined to the node's thread.
  */
 public final class Patience {
 
-    /** So many votes may be missed in a row. */
+    /** The number of consecutive votes that a connection may miss. */
     private static final int MISSED_VOTES = 3;
 
-    /** A machine may be busy for that long. */
+    /** A busy machine can stall for this long. */
     private static final long SHORTEST_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long LONGEST_NANOS = Duration.ofMinutes(1).toNanos();
@@ -33,13 +32,13 @@ public final class Patience {
         this.presentNanos = firstNanos;
     }
 
-    /** How long an answer may be waited for. */
+    /** The current read timeout. */
     public int readTimeoutMillis() {
         return (int)
                 Duration.ofNanos(Math.min(presentNanos, longestSilenceNanos)).toMillis();
     }
 
-    /** Whether the connection is to be replaced after an answer that took so long. */
+    /** Records the duration of a reply, and returns whether to replace the connection. */
     public boolean isOverAfter(long tookNanos) {
         if (tookNanos <= voteNanos) {
             presentNanos = firstNanos;
@@ -51,12 +50,12 @@ public final class Patience {
         return isOver();
     }
 
-    /** Whether the last answers were late, and too many of them. */
+    /** Whether too many consecutive replies were late. */
     boolean isOver() {
         return lateAnswers >= MISSED_VOTES && lateNanos >= presentNanos;
     }
 
-    /** The connection is given up because it was late. */
+    /** Records that the node gave up a slow connection. */
     public void replaced() {
         presentNanos = Math.min(2 * presentNanos, LONGEST_NANOS);
         forgive();

@@ -9,16 +9,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Releases that a node may not have received (S-C3). Each is owed as long as what it removes can live there. Safe for use by
- * several threads.
- */
+/** Releases that a node may have missed (S-C3). Each is kept until its keys have expired. Safe for use by several threads. */
 public final class PendingReleases {
 
-    /** One release, and until when it makes sense. */
+    /** A release and the time at which its keys expire. */
     public record Owed(Command release, long untilNanos) {}
 
-    /** Beyond it the oldest are forgotten: what they would remove blocks others for a ttl, which is no matter of safety. */
+    /** Above this limit the oldest releases are dropped. That is safe: their keys only block others for one ttl. */
     public static final int MOST = 10_000;
 
     private final Deque<Owed> owed = new ArrayDeque<>();
@@ -47,7 +44,7 @@ public final class PendingReleases {
         }
     }
 
-    /** Hands out up to so many that still make sense, oldest first. */
+    /** Removes and returns unexpired releases, oldest first. */
     public synchronized List<Owed> take(int most, long nowNanos) {
         List<Owed> taken = new ArrayList<>();
         while (taken.size() < most && !owed.isEmpty()) {
@@ -59,7 +56,7 @@ public final class PendingReleases {
         return taken;
     }
 
-    /** Takes back what could not be delivered. */
+    /** Puts undelivered releases back. */
     public synchronized void giveBack(List<Owed> undelivered) {
         for (int i = undelivered.size() - 1; i >= 0; i--) {
             owed.addFirst(undelivered.get(i));
@@ -70,7 +67,7 @@ public final class PendingReleases {
         return owed.size();
     }
 
-    /** Those at the head: with one ttl they expire in their order, and with several {@link #take} sorts them out. */
+    /** Checks only the head of the queue; {@link #take} skips the other expired releases. */
     private void forgetExpired(long nowNanos) {
         while (!owed.isEmpty() && owed.getFirst().untilNanos() - nowNanos <= 0) {
             owed.removeFirst();

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Daemon threads for an engine that nobody gives any: the only place that makes threads. */
+/** Daemon threads for an engine without a container. No other class creates threads. */
 public final class StandaloneThreads implements ThreadFactory {
 
     private final AtomicInteger made = new AtomicInteger();

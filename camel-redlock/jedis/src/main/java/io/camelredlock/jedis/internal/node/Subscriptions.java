@@ -30,11 +30,10 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Hears of releases on a connection and a thread of its own, which begin with the first wish.
+ * Receives release notifications on its own connection and thread, which start with the first subscription.
  *
- * <p>The thread only reads; the thread of the node writes, when it comes by. So nobody who wishes something is ever blocked by a
- * full socket, and nothing is written by two. (JedisPubSub was rejected: it may be used by one writer only, and waits without
- * a time-out, so a peer that vanished would never be missed.)
+ * <p>This thread reads, and the node's thread writes, so a full socket never blocks a caller. JedisPubSub does not fit: it
+ * allows only one writer, and without a read timeout it never notices a vanished server.
  */
 public final class Subscriptions implements Runnable {
 
@@ -48,7 +47,7 @@ public final class Subscriptions implements Runnable {
     /** Several pings must have gone unanswered. */
     private static final int READ_TIMEOUT_MILLIS = 5_000;
 
-    /** After an error reply: a missing permission does not come by itself. */
+    /** Longer than the backoff, because only an operator can add a missing permission. */
     private static final long PAUSE_AFTER_REFUSAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final String name;
@@ -76,11 +75,11 @@ public final class Subscriptions implements Runnable {
         this.keys = settings.keys();
         this.ticker = settings.ticker();
         this.queue = queue;
-        this.trouble =
-                new TroubleLog("Node " + name, "tells no releases, so waiters go by the clock", "tells releases again");
+        this.trouble = new TroubleLog(
+                "Node " + name, "sends no release notifications, so waiters poll", "sends release notifications again");
     }
 
-    /** Wants to hear of the resource; the thread of the node has to come by for it. */
+    /** Requests a subscription, which the node's thread sends. */
     void watch(Resource resource) {
         String channel = keys.own(resource);
         wanted.put(channel, resource);
@@ -93,11 +92,11 @@ public final class Subscriptions implements Runnable {
         changed.add(channel);
     }
 
-    /** Writes what is to be written; for the thread of the node. */
+    /** Sends the pending changes and a ping. The node's thread calls this. */
     synchronized void tend(long nowNanos) {
         NodeConnection present = writable;
         if (present == null) {
-            changed.clear(); // a new connection begins with all that is wanted
+            changed.clear(); // A new connection subscribes to all wanted channels.
             return;
         }
         boolean isPingDue = nowNanos - pingedNanos >= PING_PERIOD_NANOS;
@@ -108,7 +107,7 @@ public final class Subscriptions implements Runnable {
             write(present, isPingDue);
             pingedNanos = nowNanos;
         } catch (JedisConnectionException broken) {
-            present.close(); // who reads it will notice
+            present.close(); // The reading thread notices and reconnects.
         }
     }
 
@@ -125,7 +124,7 @@ public final class Subscriptions implements Runnable {
         }
     }
 
-    /** Its thread could not be started. */
+    /** Logs that the thread could not start. */
     void refused(Throwable cause) {
         trouble.failing("its thread cannot be started: " + cause, ticker.nanosNotAhead());
     }
@@ -167,7 +166,7 @@ public final class Subscriptions implements Runnable {
             fresh.setSoTimeout(READ_TIMEOUT_MILLIS);
             begin(fresh);
             while (!isClosed) {
-                hear(fresh.read());
+                receive(fresh.read());
             }
         }
     }
@@ -179,12 +178,12 @@ public final class Subscriptions implements Runnable {
         writable = fresh;
     }
 
-    /** A wish that is repeated is sent again, so that it is confirmed again. */
+    /** Sends a repeated subscription again, because the caller waits for its confirmation. */
     private void write(NodeConnection to, boolean isPingDue) {
         List<String> subscribe = new ArrayList<>();
         List<String> unsubscribe = new ArrayList<>();
         for (String channel : List.copyOf(changed)) {
-            changed.remove(channel); // before it is looked at: a wish that changes again is seen next time
+            changed.remove(channel); // Removed first, so that a concurrent change is not lost.
             (wanted.containsKey(channel) ? subscribe : unsubscribe).add(channel);
         }
         if (!subscribe.isEmpty()) {
@@ -199,7 +198,7 @@ public final class Subscriptions implements Runnable {
         to.flush();
     }
 
-    private void hear(@Nullable Object reply) {
+    private void receive(@Nullable Object reply) {
         if (reply instanceof JedisDataException refusal) {
             throw refusal;
         }
@@ -210,13 +209,13 @@ public final class Subscriptions implements Runnable {
                 && message.size() > 1
                 && message.get(0) instanceof byte[] kind
                 && message.get(1) instanceof byte[] channel) {
-            told(new String(kind, UTF_8), wanted.get(new String(channel, UTF_8)), message.get(message.size() - 1));
+            dispatch(new String(kind, UTF_8), wanted.get(new String(channel, UTF_8)), message.get(message.size() - 1));
         }
     }
 
-    private void told(String kind, @Nullable Resource resource, @Nullable Object payload) {
+    private void dispatch(String kind, @Nullable Resource resource, @Nullable Object payload) {
         if (resource == null) {
-            return; // not wanted any more, or the answer to a ping
+            return; // The reply to a ping, or a channel that is no longer wanted.
         }
         if (kind.equals("subscribe")) {
             callbacks.watching(resource);
@@ -233,7 +232,7 @@ public final class Subscriptions implements Runnable {
             return;
         }
         String cause = Cause.of(failure);
-        LOG.debug("{} tells no releases for now: {}", name, cause);
+        LOG.debug("{} sends no release notifications for now: {}", name, cause);
         boolean isRefused = failure instanceof JedisDataException;
         if (isRefused && isOursAlone() || !(failure instanceof JedisException)) {
             trouble.failing(cause, ticker.nanosNotAhead());
@@ -241,7 +240,7 @@ public final class Subscriptions implements Runnable {
         pause(isRefused ? PAUSE_AFTER_REFUSAL_NANOS : backoff.nextNanos());
     }
 
-    /** Whether the other connection works all the same; otherwise it has logged the cause, or soon will. */
+    /** Whether the command connection works. If not, that connection logs the cause. */
     private boolean isOursAlone() {
         return ++refusals > 1 && queue.state() == NodeState.VOTING;
     }

@@ -10,12 +10,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The name of a cluster, which follows from the addresses of its nodes unless it was given one (S-N3). Stateless. */
+/** Derives the default {@code clusterId} from the list of nodes (S-N3). Stateless. */
 public final class ClusterId {
 
     private ClusterId() {}
 
-    /** What follows from these addresses, in whatever order. */
+    /** Hashes the nodes, ignoring their order. */
     public static String of(List<String> nodes) {
         String sorted = String.join(",", names(nodes));
         try {
@@ -26,14 +26,14 @@ public final class ClusterId {
         }
     }
 
-    /** What clients which are not restarted yet call the cluster; that is no other name if it was given one. */
+    /** The id of clients that still use {@code previousNodes}. An explicit id does not change. */
     public static String previous(JedisOptions options) {
         return options.previousNodes().isEmpty() || isGiven(options)
                 ? options.clusterId()
                 : of(options.previousNodes());
     }
 
-    /** Whether the cluster was given a name that does not follow from its nodes. */
+    /** Whether the user set an id other than the default. */
     public static boolean isGiven(JedisOptions options) {
         return !options.clusterId().equals(of(options.nodes()));
     }

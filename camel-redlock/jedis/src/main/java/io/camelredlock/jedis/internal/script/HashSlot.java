@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.script;
 
 import java.nio.charset.StandardCharsets;
 
-/** Which slot Redis puts a key in: CRC16 of its hash tag, or of the whole key if it has none. */
+/** Computes the Redis hash slot of a key: the CRC16 of its hash tag, or of the whole key if it has none. */
 public final class HashSlot {
 
     private static final int SLOTS = 16_384;
@@ -11,7 +11,7 @@ public final class HashSlot {
 
     private HashSlot() {}
 
-    /** Whether the key carries a hash tag: something between its first opening brace and the first closing one behind. */
+    /** Whether the key has text between its first opening brace and the next closing one. */
     static boolean isTagged(String key) {
         return !tag(key).isEmpty();
     }
@@ -28,7 +28,7 @@ public final class HashSlot {
         return crc16(tag.isEmpty() ? key : tag) % SLOTS;
     }
 
-    /** A short text without braces that lies in the same slot: a hash tag for a key that cannot be one itself. */
+    /** Returns a hash tag with the same slot, for a key that cannot serve as a tag itself. */
     static String twin(String key) {
         return Twins.OF_SLOT[of(key)];
     }
@@ -45,7 +45,7 @@ public final class HashSlot {
         return crc;
     }
 
-    /** The smallest number of each slot; computed when the first odd name needs one. */
+    /** The smallest number that hashes to each slot; computed on first use. */
     private static final class Twins {
 
         static final String[] OF_SLOT = new String[SLOTS];

@@ -4,15 +4,12 @@ package io.camelredlock.jedis.internal.script;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
 
-/**
- * The only place that knows what a resource is called on the nodes (S-N1). Its helper lies in the same hash slot, and no two
- * keys are the same. Immutable.
- */
+/** Names all keys (S-N1). A lock and its meta hash share a hash slot, and no two resources share a key. Immutable. */
 public final class Keys {
 
     private static final String META = ":meta";
 
-    /** Ends the helpers of keys for which {@link #META} would give one that another key has, too. */
+    /** Replaces {@link #META} where that would collide with the meta hash of another key. */
     private static final String ODD_META = ":meta~";
 
     private final String cellTag;
@@ -34,7 +31,7 @@ public final class Keys {
         this.node = cellTag + named + "-node:";
     }
 
-    /** The key whose value is the token, and the channel that tells its release. */
+    /** The key that stores the token. The channel for its releases has the same name. */
     public String own(Resource resource) {
         String space =
                 switch (resource.space()) {
@@ -45,29 +42,29 @@ public final class Keys {
         return space + resource.name();
     }
 
-    /** The hash beside it. */
+    /** The key of the meta hash. */
     public String meta(String own) {
         return cellTag + plainMeta(own.substring(cellTag.length()));
     }
 
     private static String plainMeta(String own) {
         if (HashSlot.isTagged(own)) {
-            // "{x}" whole: the plain form belongs to the key "x"
+            // "{x}:meta" already belongs to the key "x".
             boolean isOnlyTag = own.startsWith("{") && own.indexOf('}') == own.length() - 1;
             return own + (isOnlyTag ? ODD_META : META);
         }
         if (own.indexOf('}') < 0) {
             return "{" + own + "}" + META;
         }
-        return "{" + HashSlot.twin(own) + "}" + own + ODD_META; // the brace would end a tag made of the key too early
+        return "{" + HashSlot.twin(own) + "}" + own + ODD_META; // The key's own brace would end the tag too early.
     }
 
-    /** What the node knows of the cluster it serves. */
+    /** The settings that all clients must share. */
     public String config() {
         return node + "config";
     }
 
-    /** What tells one memory of the node from the next (S-T2). */
+    /** Identifies the node's current data set (S-T2). */
     String marker() {
         return node + "marker";
     }
@@ -82,15 +79,15 @@ public final class Keys {
         return node + "evictions";
     }
 
-    /** What the node's clients say of themselves. */
+    /** The settings that clients report to each other. */
     String clients() {
         return node + "clients";
     }
 
     /**
-     * Refuses a resource whose key could be one of ours.
+     * Refuses a resource whose key could collide with an internal key.
      *
-     * @throws IllegalArgumentException if so; names the resource and the rule
+     * @throws IllegalArgumentException names the resource and the rule
      */
     public void check(Resource resource) {
         String own = own(resource);

@@ -11,13 +11,13 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
- * What all nodes of one engine have in common.
+ * The settings of one node.
  *
- * @param jedis how they are reached
- * @param engine what is agreed with the engine
- * @param threads runs the loops; each task ends when its node is closed
+ * @param jedis how to reach the server
+ * @param engine the options of the engine
+ * @param threads runs the node's loops until it is closed
  * @param ticker the clock
- * @param scheme the version of keys and scripts, which each release shares with the one before it (S-N3)
+ * @param scheme the version of keys and scripts (S-N3)
  * @param cellTag the hash tag of the node's cell in a Redis Cluster; otherwise empty
  */
 public record NodeSettings(
@@ -25,7 +25,7 @@ public record NodeSettings(
 
     private static final Duration SHORTEST_READ_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Below a second, so that a node that hangs up on clients idle for a second does not hang up on us. */
+    /** Shorter than one second, the shortest idle timeout that Redis allows. */
     private static final Duration LONGEST_CHECK_PERIOD = Duration.ofMillis(800);
 
     private static final Duration LONGEST_FAREWELL = Duration.ofMillis(500);
@@ -52,7 +52,7 @@ public record NodeSettings(
         return fingerprint(jedis.clusterId(), engine.maxTtl());
     }
 
-    /** What else a node may keep that serves our cluster, while it is changed: what clients say that are not restarted yet. */
+    /** The fingerprints of clients that a rolling update has not yet reached. */
     List<Fingerprint> otherFingerprints() {
         return Stream.of(
                         fingerprint(ClusterId.previous(jedis), engine.previousMaxTtl()),
@@ -69,12 +69,12 @@ public record NodeSettings(
         return new Fingerprint(clusterId, scheme, maxTtl.toMillis(), engine.driftFactor());
     }
 
-    /** Whether nodes are asked what shows that they kept their memory and their clocks. */
+    /** Whether replies must show that the server kept its data and a steady clock. */
     public boolean wantsEvidence() {
         return engine.takeover() != Takeover.CLASSIC;
     }
 
-    /** Whether there is a hash beside each key: for counters, and for the traces of keys that vanished. */
+    /** Whether each key has a meta hash, for its fencing counter and to detect that it vanished. */
     boolean keepsMeta() {
         return engine.fencing() || wantsEvidence();
     }
@@ -83,34 +83,34 @@ public record NodeSettings(
         return (int) jedis.connectTimeout().toMillis();
     }
 
-    /** No answer is waited for longer than this (S-C2). */
+    /** The longest wait for a reply (S-C2). */
     public int readTimeoutMillis() {
         Duration half = engine.ttl().dividedBy(2);
         return (int) Math.min(longer(half, SHORTEST_READ_TIMEOUT).toMillis(), Integer.MAX_VALUE);
     }
 
-    /** How often a node is looked after that has nothing to do, or must not vote. */
+    /** The time between two checks of the server. */
     public long checkPeriodNanos() {
         return shorter(engine.shortestMaxTtl().dividedBy(4), LONGEST_CHECK_PERIOD)
                 .toNanos();
     }
 
-    /** An answer that took longer does not tell whether the node's clock is right. */
+    /** A slower reply cannot measure the server's clock. */
     public long slowestLookNanos() {
         return engine.slowestLook().toNanos();
     }
 
-    /** The answers to a batch that takes longer are of little use. */
+    /** The target for the duration of a batch. */
     public long slowestBatchNanos() {
         return wantsEvidence() ? slowestLookNanos() : nodeTimeoutNanos();
     }
 
-    /** A node whose answers are overdue by this takes nothing new. */
+    /** A node refuses acquisitions while a reply is this late. */
     public long nodeTimeoutNanos() {
         return engine.nodeTimeout().toNanos();
     }
 
-    /** How long a node that is being closed may still deliver. */
+    /** How long a closing node may keep delivering queued calls. */
     public long farewellNanos() {
         return shorter(engine.nodeTimeout(), LONGEST_FAREWELL).toNanos();
     }

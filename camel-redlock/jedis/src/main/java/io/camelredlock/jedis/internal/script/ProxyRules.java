@@ -5,19 +5,19 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 
-/** What must not be asked of nodes behind proxies (S-N4): whatever takes a second key, or shows a memory. */
+/** Refuses features that do not work behind a proxy, because they need a second key or the server's identity (S-N4). */
 public final class ProxyRules {
 
     private ProxyRules() {}
 
     /**
-     * Refuses what an engine cannot have there.
+     * Checks the options of the engine.
      *
      * @throws IllegalArgumentException names the option and the rule
      */
     static void check(RedlockOptions engine) {
         if (engine.takeover() != Takeover.CLASSIC) {
-            throw refused("takeover", engine.takeover(), "classic", "what a proxy hides can be no evidence");
+            throw refused("takeover", engine.takeover(), "classic", "a proxy hides whether a server lost its data");
         }
         if (engine.fencing()) {
             throw refused("fencing", true, "false", "a counter is a second key");
@@ -27,13 +27,13 @@ public final class ProxyRules {
         }
     }
 
-    /** Why such a command is not sent, or nothing. */
+    /** Why a proxy cannot run the command, or empty. */
     public static String refusal(Command command) {
         return command.resources().size() <= 1 ? "" : "behind a proxy a lease can have one resource only";
     }
 
     private static IllegalArgumentException refused(String option, Object value, String right, String reason) {
         return new IllegalArgumentException(
-                option + " " + value + " does not go with proxy nodes: set it to " + right + "; " + reason);
+                option + " " + value + " does not work with proxy nodes: set it to " + right + "; " + reason);
     }
 }

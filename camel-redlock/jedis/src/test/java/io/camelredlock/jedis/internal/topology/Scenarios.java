@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import io.camelredlock.testkit.NotPossibleHereException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 
 /** Runs scenarios side by side, because they mostly wait for timeouts. {@code -Dtopology.runs=20} repeats each. */
@@ -44,6 +46,9 @@ final class Scenarios {
         try {
             result.get();
         } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof NotPossibleHereException missing) {
+                Assumptions.abort(missing.toString());
+            }
             throw Objects.requireNonNull(failed.getCause());
         }
     }

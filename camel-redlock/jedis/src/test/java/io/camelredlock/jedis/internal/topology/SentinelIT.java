@@ -175,9 +175,8 @@ class SentinelIT {
     private void fromAddress(RedisNodes nodes, Members members) throws InterruptedException {
         String address = nodes.get(0).address();
         EarlierRelease.createUser(nodes.get(0));
-        Redlock both = members.connect(
-                on(nodes.addresses()).previousNodes(address), options().driftFactor(0.01));
-        Redlock after = members.connect(on(nodes.addresses()), options().driftFactor(0.01));
+        Redlock both = members.connect(on(nodes.addresses()).previousNodes(address));
+        Redlock after = members.connect(on(nodes.addresses()));
         try (VersionedMember released = VersionedMember.released(
                 new OwnershipLog(), "nodes=" + address + " ttl=4000 " + EarlierRelease.LOGIN)) {
             assertThat(released.ask("acquire")).isEqualTo("true");

@@ -10,7 +10,6 @@ import static io.camelredlock.jedis.internal.topology.Members.options;
 import static io.camelredlock.jedis.internal.topology.Members.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
@@ -31,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.RedisCredentialsProvider;
@@ -38,11 +38,24 @@ import redis.clients.jedis.RedisCredentialsProvider;
 /** Permissions, credentials, traffic and mistakes in the configuration, on each topology. */
 class WitnessAccessIT {
 
+    private interface AsUser {
+        void run(RedisNodes nodes, JedisOptionsBuilder options) throws Exception;
+    }
+
+    @TestFactory
+    @Tag("servers")
+    List<DynamicTest> theUsersOfTheManualSuffice() {
+        return new Scenarios()
+                .add("Sentinel", () -> sentinelUsers(WitnessAccessIT::assertPermitted))
+                .add("cluster", () -> clusterUser(WitnessAccessIT::assertPermitted))
+                .tests();
+    }
+
     @TestFactory
     List<DynamicTest> scenarios() {
         return new Scenarios()
-                .add("Sentinel with the manual's users", this::sentinelUsers)
-                .add("cluster with the manual's user", this::clusterUser)
+                .add("traffic to Sentinels", () -> sentinelUsers(WitnessAccessIT::assertTraffic))
+                .add("traffic to a cluster", () -> clusterUser(WitnessAccessIT::assertTraffic))
                 .add("mistakes", this::mistakes)
                 .add("rotation by address", () -> rotation(RedisNodes.builder().nodes(1), RedisNodes::all))
                 .add(
@@ -60,20 +73,21 @@ class WitnessAccessIT {
                 .tests();
     }
 
-    private void sentinelUsers() throws Exception {
+    private void sentinelUsers(AsUser test) throws Exception {
         try (RedisNodes nodes =
                 RedisNodes.builder().sentinel().password("admin").start()) {
             runManual("worker on", nodes.replication().servers());
             runManual("watcher on", nodes.replication().witnesses());
-            assertTraffic(
-                    nodes, on(nodes.addresses()).sentinelUsername("watcher").sentinelPassword("password"));
+            test.run(
+                    nodes,
+                    asWorker(nodes.addresses()).sentinelUsername("watcher").sentinelPassword("password"));
         }
     }
 
-    private void clusterUser() throws Exception {
+    private void clusterUser(AsUser test) throws Exception {
         try (RedisNodes nodes = RedisNodes.builder().cluster().password("admin").start()) {
             runManual("worker", nodes.replication().servers());
-            assertTraffic(nodes, on("redis-cluster://localhost:" + nodes.get(0).port()));
+            test.run(nodes, asWorker("redis-cluster://localhost:" + nodes.get(0).port()));
         }
     }
 
@@ -83,6 +97,22 @@ class WitnessAccessIT {
                 servers.forEach(server ->
                         server.command("ACL", line.substring("ACL ".length()).split(" ")));
             }
+        }
+    }
+
+    private static JedisOptionsBuilder asWorker(String uri) {
+        return on(uri).username("worker").password("password");
+    }
+
+    private static void assertPermitted(RedisNodes nodes, JedisOptionsBuilder options) throws InterruptedException {
+        try (Members members = new Members()) {
+            members.compete(2, options.protocol(WireProtocol.RESP3));
+            acquire(members.engine(0), "{a}", "c:meta").release();
+            patiently().until(() -> nodes.get(0).calls("subscribe") > 0);
+
+            nodes.forEach(node -> node.command("ACL", "SETUSER", "worker", "~{*}redlock*"));
+            acquire(members.engine(0), "b}").release();
+            assertThat((List<?>) nodes.get(0).command("ACL", "LOG")).isEmpty();
         }
     }
 
@@ -98,9 +128,8 @@ class WitnessAccessIT {
             }
             Duration ttl = RedlockOptions.defaults().ttl();
             Redlock engine = awaitVotes(members.connect(
-                    options.username("worker").password("password").protocol(WireProtocol.RESP3),
-                    options().ttl(ttl).maxTtl(ttl).driftFactor(0.15).fencing(false)));
-            acquire(engine, "{a}", "b}", "c:meta").release();
+                    options, options().ttl(ttl).maxTtl(ttl).driftFactor(0.15).fencing(false)));
+
             // A Sentinel has no statistics per command, so count the bytes: one question has 153.
             LongSupplier questions = () -> isSentinel ? link.requestBytes() / 153 : witness.calls("cluster|nodes");
             long settled = questions.getAsLong() + 2;
@@ -115,11 +144,6 @@ class WitnessAccessIT {
             assertThat(master.calls("evalsha") - scripts).isBetween(1L, 200L);
             patiently().until(() -> questions.getAsLong() >= before + 3);
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(3));
-            engine.election("orders", new ElectionListener() {}).start();
-            patiently()
-                    .until(() -> master.calls("subscribe") > 0
-                            && !master.keys("*leader:orders").isEmpty());
-            assertThat((List<?>) master.command("ACL", "LOG")).isEmpty();
         }
     }
 
