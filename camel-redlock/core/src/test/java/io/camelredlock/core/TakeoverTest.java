@@ -105,7 +105,7 @@ class TakeoverTest {
                 .isInstanceOfSatisfying(
                         TakeoverPendingException.class,
                         pending -> assertThat(pending.remaining()).isBetween(WAIT.minusMillis(10), WAIT))
-                .hasMessageContaining("node-1: its memory bears no valid mark yet");
+                .hasMessageContaining("node-1: its data has no valid marker yet");
         assertThat(keys()).isZero();
     }
 
@@ -116,7 +116,7 @@ class TakeoverTest {
         cluster.pass(Duration.ofMillis(5));
         assertThat(cluster.awaitFailure(contend(b, Duration.ZERO)))
                 .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("its memory is not known for long enough");
+                .hasMessageContaining("its data is too new to rule out a previous holder");
         cluster.pass(WAIT);
 
         assertThat(cluster.tryAcquire(b, "orders")).isPresent();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -201,10 +202,12 @@ public final class ModelNode implements Node {
         }
     }
 
-    void hear(Resource resource) {
-        if (!down && !wire.isFrozen() && watched.contains(resource)) {
-            wire.publish(() -> listener.released(this, resource));
-        }
+    boolean watches(Resource resource) {
+        return !down && !wire.isFrozen() && watched.contains(resource);
+    }
+
+    void hear(Consumer<NodeListener> notification) {
+        wire.publish(() -> notification.accept(listener));
     }
 
     @Override

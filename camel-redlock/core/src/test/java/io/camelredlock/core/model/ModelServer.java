@@ -30,6 +30,7 @@ public final class ModelServer {
     private final VirtualTime time;
     private final String name;
     private final List<ModelNode> links = new ArrayList<>();
+    private final ModelChannels channels = new ModelChannels(links);
     private final long[] counts = new long[Verb.values().length];
 
     private ModelStore store = new ModelStore();
@@ -276,12 +277,7 @@ public final class ModelServer {
         Evidence before = check(); // the marker is read before anything is written
         ModelScript script = new ModelScript(store, command, nowMillis(), longestMillis);
         Answer answer = script.run();
-        if (command.verb() != Verb.UNDO) {
-            script.released().forEach(resource -> links.forEach(link -> link.hear(resource)));
-        }
-        if (script.changesMembers()) {
-            links.forEach(link -> link.hear(Resource.MEMBERS));
-        }
+        channels.publish(command, script, answer);
         count(command, answer);
         whenExecuted.run();
         return answer.withEvidence(

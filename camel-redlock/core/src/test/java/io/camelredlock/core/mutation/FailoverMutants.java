@@ -3,11 +3,17 @@ package io.camelredlock.core.mutation;
 
 import java.util.List;
 
-/** Each rule for replicated nodes, left out once. A directed schedule of {@code FailoverTest} must fail without it. */
+/** Each rule for replicated nodes and mixed ttls, left out once. A directed schedule must fail without it. */
 final class FailoverMutants {
 
     /** Bugs in the classes that are shipped. */
     static final List<Mutation> IN_THE_ENGINE = List.of(
+            new Mutation(
+                    "S-N5 a member waits for its own ttl",
+                    "RedlockOptions",
+                    "mixedTtl ? LONGEST_MIXED_TTL :",
+                    "",
+                    "MixedTtlScheduleTest#aShortMemberOutwaitsALongLease"),
             of(
                     "S-M2 the lease outlives its mandate",
                     "Mandates",
@@ -41,6 +47,12 @@ final class FailoverMutants {
 
     /** Rules of the Jedis module, left out of its model. They show that a rule is needed, not that the module obeys it. */
     static final List<Mutation> IN_THE_MODEL = List.of(
+            new Mutation(
+                    "S-N5 short keys are not padded",
+                    "ModelNode",
+                    " + padMillis",
+                    "",
+                    "MixedTtlScheduleTest#aShortLeaseSurvivesAToleratedClockStep"),
             of(
                     "S-M1 one witness suffices",
                     "ModelWitnessRoute",

@@ -54,14 +54,15 @@ public final class ClockLog {
         if (Math.max(forward, backward) <= leastNanos) {
             long tookMillis = Math.max(before.tookNanos(), seen.tookNanos()) / 1_000_000;
             String doubt =
-                    "Whether the clock of node " + node + " stayed with ours is not known: the last looks at it were "
+                    "It is not known whether the clock of node " + node + " ran steadily: its last two samples were "
                             + gapMillis + " ms apart, and took up to " + tookMillis + " ms";
             LOG.info(doubt);
             return doubt;
         }
         long movedMillis = (forward > 0 ? forward : -backward) / 1_000_000;
         String step = "The clock of node " + node + " moved by " + movedMillis + " ms or more against ours within "
-                + gapMillis + " ms; for a while its grants do not spare a new holder the wait for an earlier one";
+                + gapMillis
+                + " ms; new holders that need its vote will wait for a previous holder. Check its time service";
         LOG.warn(step);
         return step;
     }

@@ -116,10 +116,10 @@ public final class NodeHistory {
         boolean isKnown = shown.incarnation().equals(known);
         if (isKnown ? !marked : !Incarnations.isMarked(shown.incarnation())) {
             // not merely young: without a marker, a second loss of the data would go unnoticed
-            return GrantTrust.unclean("its memory bears no valid mark yet");
+            return GrantTrust.unclean("its data has no valid marker yet");
         }
         if (!isKnown) {
-            return GrantTrust.unclean("it has lost its memory since");
+            return GrantTrust.unclean("it has lost its data since");
         }
         if (shown.vanished() || vanished && isWithinWindow(vanishedNanos, atNanos)) {
             return GrantTrust.unclean("a key vanished there before its time");
@@ -132,7 +132,7 @@ public final class NodeHistory {
         }
         return old || !isWithinWindow(sinceNanos, atNanos)
                 ? GrantTrust.CLEAN
-                : GrantTrust.young(sinceNanos + windowNanos, "its memory is not known for long enough");
+                : GrantTrust.young(sinceNanos + windowNanos, "its data is too new to rule out a previous holder");
     }
 
     /** Predicts the trust in the next grant from the last reply. */

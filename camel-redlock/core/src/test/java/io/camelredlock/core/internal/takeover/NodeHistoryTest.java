@@ -80,7 +80,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aYoungMemoryIsOutgrownWhenItHasBeenKnownForLongerThanAnybodyCanHold() {
+    void newDataIsYoungForOneWindow() {
         marker = "a:run:data:" + EPOCH;
 
         GrantTrust first = grantAt(0);
@@ -160,7 +160,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aKeyThatVanishedMakesTheNodeUncleanForAsLongAsAnybodyCanHold() {
+    void aVanishedKeyMakesTheNodeUncleanForOneWindow() {
         vanished = true;
         assertThat(kindAt(0)).isEqualTo(GrantTrust.Kind.UNCLEAN);
         vanished = false;

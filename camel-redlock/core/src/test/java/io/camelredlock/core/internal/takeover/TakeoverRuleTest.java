@@ -98,8 +98,7 @@ class TakeoverRuleTest {
         "STRICT, ccc, 1000",
         "STRICT, 123, 1000"
     })
-    void theWaitEndsWhenAQuorumHasOutgrownItsYouthElseAfterTheLongestHold(
-            Takeover takeover, String grants, long expected) {
+    void theWaitEndsWhenAQuorumIsOldEnough(Takeover takeover, String grants, long expected) {
         OptionalLong end = rule(takeover, grants).waitEnd(grants(grants), () -> NOW);
 
         assertThat(end.orElseThrow() - NOW).isEqualTo(expected);
