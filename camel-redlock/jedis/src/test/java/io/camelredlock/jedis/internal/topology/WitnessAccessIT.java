@@ -127,23 +127,26 @@ class WitnessAccessIT {
                 options.nodes(nodes.addresses().replace(witness.address(), link.address()));
             }
             Duration ttl = RedlockOptions.defaults().ttl();
-            Redlock engine = awaitVotes(members.connect(
-                    options, options().ttl(ttl).maxTtl(ttl).driftFactor(0.15).fencing(false)));
+            Redlock engine = awaitVotes(
+                    members.connect(options, options().ttl(ttl).maxTtl(ttl).driftFactor(0.15)));
 
             // A Sentinel has no statistics per command, so count the bytes: one question has 153.
             LongSupplier questions = () -> isSentinel ? link.requestBytes() / 153 : witness.calls("cluster|nodes");
             long settled = questions.getAsLong() + 2;
             long before = patiently().until(questions::getAsLong, count -> count >= settled);
             long start = System.nanoTime();
-            long scripts = master.calls("evalsha");
 
-            for (int i = 0; i < 100; i++) {
-                acquire(engine, "lock-" + i).release();
-            }
-
-            assertThat(master.calls("evalsha") - scripts).isBetween(1L, 200L);
-            patiently().until(() -> questions.getAsLong() >= before + 3);
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(3));
+            // A late reply on a busy machine makes the engine check a clock again, so repeat until a series is
+            // undisturbed.
+            patiently().untilAsserted(() -> {
+                long scripts = master.calls("evalsha");
+                for (int i = 0; i < 10; i++) {
+                    acquire(engine, "lock-" + i).release();
+                }
+                assertThat(master.calls("evalsha") - scripts).isEqualTo(20);
+            });
+            long asked = patiently().until(() -> questions.getAsLong() - before, count -> count >= 4);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(asked));
         }
     }
 
