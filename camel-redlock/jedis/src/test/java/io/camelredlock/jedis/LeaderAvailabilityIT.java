@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.testkit.Candidate;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
@@ -56,8 +57,7 @@ final class LeaderAvailabilityIT {
         dead.forEach(RedisNode::kill);
         Candidate one = new Candidate(
                 engines.connect(Engines.at(Engines.addresses(frozen)), RedlockOptions.builder()), "orders");
-        Candidate other =
-                new Candidate(engines.connect(Engines.at(Engines.addresses(dead)), RedlockOptions.builder()), "orders");
+        Candidate other = new Candidate(engines.connect(Engines.at(Engines.addresses(dead)), shortWait()), "orders");
         one.started();
         other.started();
 
@@ -84,9 +84,13 @@ final class LeaderAvailabilityIT {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
+    private static RedlockOptionsBuilder shortWait() {
+        return Engines.ttl(Duration.ofSeconds(4));
+    }
+
     private static Duration longestHold() {
-        RedlockOptions defaults = RedlockOptions.defaults();
-        return defaults.maxTtl().plus(defaults.drift());
+        RedlockOptions options = shortWait().build();
+        return options.maxTtl().plus(options.drift());
     }
 
     /** As the defaults have it; and some seconds for a busy machine, which is far less than a ttl. */

@@ -27,34 +27,37 @@ class TakeoverIT {
     @RegisterExtension
     static final RedisNodesExtension REDIS = Engines.nodes(3);
 
-    private static final Duration TTL = Duration.ofSeconds(6);
+    private static final Duration TTL = Duration.ofSeconds(4);
     private static final String KEY = Engines.key("orders");
 
-    /** How a node comes to forget a lock that is held. */
-    enum Amnesia {
+    /** Ways in which a node loses a held lock. */
+    enum DataLoss {
         RESTARTED_EMPTY {
             @Override
-            void befall(RedisNode node) {
+            void inject(RedisNode node) {
                 node.kill();
                 node.restartEmpty();
             }
         },
         FLUSHED {
             @Override
-            void befall(RedisNode node) {
+            void inject(RedisNode node) {
                 node.command("FLUSHALL");
             }
         },
         KEY_DELETED {
             @Override
-            void befall(RedisNode node) {
+            void inject(RedisNode node) {
                 node.command("DEL", KEY);
             }
         },
         OTHER_DATA_IN_THE_SAME_PROCESS {
             @Override
-            void befall(RedisNode node) {
-                try (RedisNodes other = RedisNodes.start(1)) {
+            void inject(RedisNode node) {
+                try (RedisNodes other = RedisNodes.builder()
+                        .nodes(1)
+                        .arguments("--repl-diskless-sync", "no")
+                        .start()) {
                     RedisNode master = other.get(0);
                     node.command("REPLICAOF", master.host(), Integer.toString(master.port()));
                     await().until(() ->
@@ -64,7 +67,7 @@ class TakeoverIT {
             }
         };
 
-        abstract void befall(RedisNode node);
+        abstract void inject(RedisNode node);
     }
 
     @RegisterExtension
@@ -83,25 +86,25 @@ class TakeoverIT {
 
     @ParameterizedTest
     @EnumSource
-    void aMinorityThatForgotCostsNothing(Amnesia amnesia, RedisNodes nodes) {
+    void aMinorityThatForgotCostsNothing(DataLoss loss, RedisNodes nodes) {
         Redlock one = engine(nodes);
         one.tryAcquire("orders").orElseThrow().release();
 
-        amnesia.befall(nodes.get(0));
+        loss.inject(nodes.get(0));
 
         assertThat(Engines.connected(one).tryAcquire("orders")).isPresent();
     }
 
     @ParameterizedTest
     @EnumSource
-    void theNextHolderWaitsAfterAMajorityLostData(Amnesia amnesia, RedisNodes nodes) throws InterruptedException {
+    void theNextHolderWaitsAfterAMajorityLostData(DataLoss loss, RedisNodes nodes) throws InterruptedException {
         NodeLinks links = nodes.links();
         Redlock one = engine(links.addresses());
         Redlock other = engine(nodes);
         Lease held = one.tryAcquire("orders").orElseThrow();
         links.cut(); // or it would heal one node before the other forgets
-        amnesia.befall(nodes.get(0));
-        amnesia.befall(nodes.get(1));
+        loss.inject(nodes.get(0));
+        loss.inject(nodes.get(1));
         Engines.connected(other);
 
         assertThatThrownBy(() -> other.tryAcquire("orders")).isInstanceOf(TakeoverPendingException.class);
@@ -170,6 +173,8 @@ class TakeoverIT {
     }
 
     private Redlock engine(String addresses) {
-        return engines.connected(addresses, Engines.ttl(TTL).takeover(Takeover.GUARDED));
+        return Engines.connected(engines.connect(
+                Engines.at(addresses).addressLag(Duration.ZERO),
+                Engines.ttl(TTL).takeover(Takeover.GUARDED)));
     }
 }
