@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each connection speaks the version of the protocol that was chosen, and what a node says of itself is understood in both. */
-@Tag("servers")
 final class WireProtocolIT extends SingleNodeFixture {
 
     private static final String SECRET = "open-sesame";
@@ -41,6 +40,7 @@ final class WireProtocolIT extends SingleNodeFixture {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("servers")
     void aWrongPasswordIsTheReasonInBoth(WireProtocol protocol) {
         try (Conversation conversation = converse(options(protocol).password("knock-knock"))) {
             assertThat(conversation.ask(acquire("job", token(1))).reason())
@@ -51,6 +51,7 @@ final class WireProtocolIT extends SingleNodeFixture {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("servers")
     void aReplicaIsToldFromAMasterInBoth(WireProtocol protocol) {
         redis.command("REPLICAOF", "127.0.0.1", Unreachable.port());
         try (Conversation conversation = converse(options(protocol).password(SECRET))) {
