@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import io.camelredlock.core.internal.election.Rehearsal;
 import io.camelredlock.core.internal.time.BootClock;
 import io.camelredlock.core.internal.time.JdkScheduler;
 import io.camelredlock.core.internal.time.SystemTicker;
@@ -51,12 +52,16 @@ public record Environment(
      * @param callbacks runs the user's code; the engine does not shut it down
      */
     public static Environment system(ThreadFactory threads, Executor callbacks) {
+        Rehearsal.once();
         JdkScheduler scheduler = new JdkScheduler(threads);
+        scheduler.schedule(() -> {}, Long.MAX_VALUE).cancel(); // loads the timer classes now
+        SecureRandom random = new SecureRandom();
+        random.nextLong(); // seeds it now
         return new Environment(
                 new SystemTicker(BootClock.ofThisMachine()),
                 scheduler,
                 task -> execute(task, callbacks, threads),
-                new SecureRandom(),
+                random,
                 scheduler::shutDown);
     }
 

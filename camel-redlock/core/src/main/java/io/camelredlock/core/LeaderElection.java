@@ -258,8 +258,7 @@ public final class LeaderElection {
         latest = won; // set first, because a thread that sees the term asks for its token
         term = won;
         knownLeader.clear();
-        events.gained(this);
-        LOG.info("Leader of '{}', {} ms left, {}", namespace, won.remaining().toMillis(), won.describe());
+        events.gained(this, won);
     }
 
     /** Starts over after a step threw, because the term or the campaign may be half set up. */

@@ -114,13 +114,15 @@ class ClockRecheckTest {
     }
 
     @Test
-    void nodesThatStaySlowAreGivenUpAfterThreeLooks() {
+    void rechecksOfOneAttemptEndWithTheNodeTimeout() {
         delay(SLOW, 0, 1, 2);
 
         assertThat(cluster.awaitFailure(attempt()))
                 .isInstanceOf(TakeoverPendingException.class)
                 .hasMessageContaining("took too long to tell whether its clock is right");
-        assertThat(asked(0, Verb.EXTEND)).isEqualTo(3);
+        assertThat(asked(0, Verb.EXTEND))
+                .as("rechecks of 20 ms that start within 150 ms")
+                .isEqualTo(7);
         cluster.pass(UNDER_WAY);
         assertThat(cluster.holders("orders")).isZero();
     }

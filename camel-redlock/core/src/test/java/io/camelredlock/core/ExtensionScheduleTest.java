@@ -4,11 +4,15 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.model.ModelNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** When a lease is extended by itself, and when its end is noticed. */
@@ -92,5 +96,35 @@ class ExtensionScheduleTest {
         cluster.pass(MOMENT.multipliedBy(2));
 
         assertThat(cluster.holders("orders")).isEqualTo(3);
+    }
+
+    @Test
+    void extensionsThatTimedOutLeaveTheQueue() {
+        ModelCluster single = new ModelCluster(1);
+        ClientClock clock = new ClientClock(single.time(), 1);
+        Congested node = new Congested(
+                new ModelNode(single.time(), clock, single.servers().get(0)), new ArrayList<>());
+        Redlock engine = new Redlock(
+                List.of(node),
+                RedlockOptions.defaults(),
+                new Environment(clock, clock, Runnable::run, new Random(1), () -> {}));
+        single.await(engine.acquireAsync(engine.request("orders").autoExtend(true)));
+
+        single.pass(Duration.ofSeconds(8));
+
+        assertThat(node.queued()).hasSizeGreaterThan(3);
+        assertThat(node.queued().stream().filter(Call::begin).count()).isLessThanOrEqualTo(1);
+    }
+
+    /** Never gets round to writing an extension. */
+    private record Congested(ModelNode link, List<Call> queued) implements ForwardingNode {
+        @Override
+        public Optional<Answer> submit(Call call) {
+            if (call.command().verb() != Verb.EXTEND) {
+                return link.submit(call);
+            }
+            queued.add(call);
+            return Optional.empty();
+        }
     }
 }

@@ -130,4 +130,22 @@ class FailingThreadsTest {
         assertThat(refused).isPositive();
         assertThat(fired).containsExactly("kept", "next");
     }
+
+    @Test
+    void aStopWithdrawsAGainThatWaitsForAThread() {
+        LeaderElection election = election(engine(clock, task -> {
+            refuseIfExhausted();
+            task.run();
+        }));
+        exhausted = true;
+        election.start();
+        cluster.pass(SECOND);
+        assertThat(refused).isPositive();
+        cluster.await(election.stop(CompletableFuture.completedFuture(null)));
+        election.start();
+        exhausted = false;
+        cluster.pass(SECOND);
+
+        assertThat(told).containsExactly("gained");
+    }
 }

@@ -108,7 +108,10 @@ final class LeaseScenes {
         List<Loss> told = new ArrayList<>();
         lease.addListener((lost, loss) -> told.add(loss));
         threads.begin();
-        threads.give("time", () -> engine.pass(SteppedEngine.TTL));
+        threads.give("time", () -> {
+            engine.pass(SteppedEngine.TTL);
+            looks(lease);
+        });
         threads.give("releases", () -> release(lease));
         return () -> {
             Loss loss = lease.loss().orElseThrow();

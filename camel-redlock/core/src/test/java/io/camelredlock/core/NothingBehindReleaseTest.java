@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class NothingBehindReleaseTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
-    private static final int MOMENTS = 400;
+    private static final int MOMENTS = 1_600;
 
     /** A lease that is healed while another thread ends it at one moment. */
     private static final class Scene {
@@ -138,7 +138,7 @@ class NothingBehindReleaseTest {
         for (int moment = 1; moment < MOMENTS; moment++) {
             Scene scene = new Scene(moment);
 
-            scene.play(1 + moment / 4, lease -> {}, Lease::releaseAsync);
+            scene.play(1 + moment / 20, lease -> {}, Lease::releaseAsync);
 
             assertThat(scene.strays())
                     .as("behind the release, moment %d", moment)
@@ -164,7 +164,7 @@ class NothingBehindReleaseTest {
                 scene.ended();
                 handover.complete(text);
             });
-            scene.play(1 + moment / 4, give, lease -> {});
+            scene.play(1 + moment / 20, give, lease -> {});
 
             assertThat(scene.strays())
                     .as("behind the hand-over, moment %d", moment)

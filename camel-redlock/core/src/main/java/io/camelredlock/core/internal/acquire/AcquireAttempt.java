@@ -39,10 +39,10 @@ final class AcquireAttempt {
     }
 
     /** Runs the attempt. Unless it ends with a lease, it removes the keys from every node that may have granted. */
-    CompletableFuture<AttemptResult> run() {
+    CompletableFuture<AttemptResult> run(Runnable beforeWait) {
         return grants.undoUnlessHeld(ask().thenApply(this::count)
                 .thenCompose(this::trust)
-                .thenCompose(this::fence)
+                .thenCompose(waitEnd -> fence(waitEnd, beforeWait))
                 .thenApply(this::lease));
     }
 
@@ -74,10 +74,11 @@ final class AcquireAttempt {
     }
 
     /** Makes a quorum agree on the fencing tokens, after the takeover wait if there is one. */
-    private CompletableFuture<Optional<List<Long>>> fence(OptionalLong waitEnd) {
+    private CompletableFuture<Optional<List<Long>>> fence(OptionalLong waitEnd, Runnable beforeWait) {
         if (waitEnd.isEmpty()) {
             return grants.agreeOnFences();
         }
+        beforeWait.run();
         wait = new TakeoverWait(nodes, trust, timers, caller, waitEnd.getAsLong());
         return wait.run(grants);
     }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 record ClockRecheck(NodeGroup nodes, NodeTrust trust, Timers timers, Caller caller, GrantedNodes grants)
         implements Round.Course {
 
-    private static final int MAX_ROUNDS = 3;
+    private static final int MIN_ROUNDS = 3;
+    private static final int MAX_ROUNDS = 12;
 
     /** Returns what each grant proves after the rechecks. It sends nothing unless that may avoid a wait. */
     CompletableFuture<@Nullable GrantTrust[]> run(@Nullable GrantTrust[] granted) {
@@ -35,13 +36,13 @@ record ClockRecheck(NodeGroup nodes, NodeTrust trust, Timers timers, Caller call
         // Any attempt may take one node timeout, and one fast recheck even if silent nodes have used that up.
         long oneVote = grants.start() + nodes.timeout().toNanos();
         long oneCheck = timers.nowNotAhead() + trust.slowestLook().toNanos();
-        return recheck(granted, MAX_ROUNDS, Validity.later(caller.giveUpNanos(), Validity.later(oneVote, oneCheck)));
+        return recheck(granted, 0, Validity.later(caller.giveUpNanos(), Validity.later(oneVote, oneCheck)));
     }
 
     private CompletableFuture<@Nullable GrantTrust[]> recheck(
-            @Nullable GrantTrust[] granted, int roundsLeft, long untilNanos) {
+            @Nullable GrantTrust[] granted, int rounds, long untilNanos) {
         long left = Math.min(untilNanos - timers.nowNotAhead(), nodes.timeout().toNanos());
-        if (roundsLeft == 0 || left < 0 || !trust.rule().wantsSecondLook(granted)) {
+        if (isEnough(rounds) || left < 0 || !trust.rule().wantsSecondLook(granted)) {
             return CompletableFuture.completedFuture(granted);
         }
         BitSet countable = new BitSet();
@@ -56,8 +57,16 @@ record ClockRecheck(NodeGroup nodes, NodeTrust trust, Timers timers, Caller call
                         granted[node] = null;
                         grants.replace(node, vote);
                     });
-                    return recheck(granted, roundsLeft - 1, untilNanos);
+                    return recheck(granted, rounds + 1, untilNanos);
                 });
+    }
+
+    /** A burst of load slows several replies in a row, but the rechecks must leave most of the validity. */
+    private boolean isEnough(int rounds) {
+        return rounds == MAX_ROUNDS
+                || rounds >= MIN_ROUNDS
+                        && timers.nowNotAhead() - grants.start()
+                                > caller.request().ttl().toNanos() / 8;
     }
 
     private static boolean isBlurred(@Nullable GrantTrust grant) {

@@ -108,12 +108,6 @@ final class GrantedNodes {
             }
 
             @Override
-            public void settled(Votes now) {
-                votes = now;
-                joinLate();
-            }
-
-            @Override
             public void late(int node, Vote vote) {
                 replace(node, vote);
                 joinLate();
@@ -201,6 +195,10 @@ final class GrantedNodes {
                 lease.joined(node, token, trust.incarnation(vote), isProof.test(node, vote));
             }
         });
+        // A node that is merely slow needs no healing, which would only add to its load.
+        if (lease != null && counted.cardinality() + votes.outstanding().cardinality() < nodes.size()) {
+            lease.strengthen();
+        }
     }
 
     /** Passes the result on. If the steps failed or left no held lease, it removes the keys first. */

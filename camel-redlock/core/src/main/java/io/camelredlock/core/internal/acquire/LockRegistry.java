@@ -30,6 +30,7 @@ public final class LockRegistry {
     private final Leases leases;
     private final RedlockOptions options;
     private final ReleaseNotifications notifications;
+    private final AttemptThrottle throttle;
     private final LocalWaitQueue queue = new LocalWaitQueue();
     private final Set<AcquireLoop> loops = ConcurrentHashMap.newKeySet();
     private final Set<CompletableFuture<Void>> attempts = ConcurrentHashMap.newKeySet();
@@ -41,6 +42,7 @@ public final class LockRegistry {
         this.timers = timers;
         this.leases = leases;
         this.options = options;
+        this.throttle = new AttemptThrottle(timers);
         this.notifications = new ReleaseNotifications(nodes, options.notifications(), leases::nodeAvailable);
     }
 
@@ -93,7 +95,9 @@ public final class LockRegistry {
     }
 
     private CompletableFuture<AttemptResult> attempt(Caller caller) {
-        return tracked(caller, () -> new AcquireAttempt(nodes, trust, timers, leases, caller).run());
+        return throttle.run(
+                caller,
+                free -> tracked(caller, () -> new AcquireAttempt(nodes, trust, timers, leases, caller).run(free)));
     }
 
     public CompletableFuture<Lease> adopt(Handover handover, LeaseRequest request) {
@@ -123,7 +127,7 @@ public final class LockRegistry {
     private <T> CompletableFuture<T> tracked(Caller caller, Supplier<CompletableFuture<T>> attempt) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         attempts.add(ended); // before closed is read: either close sees the attempt, or the attempt does not start
-        CompletableFuture<T> result = closed
+        CompletableFuture<T> result = closed || caller.done().isDone()
                 ? CompletableFuture.failedFuture(new RedlockClosedException())
                 : caller.serial().compose(attempt);
         return result.whenComplete((value, failure) -> {

@@ -8,9 +8,13 @@ import io.camelredlock.core.internal.time.ListenerQueue;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Queues the events of one election for its listener. Confined to the serial executor of the election. */
 public final class ElectionEvents {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
     private final ElectionListener listener;
     private final ListenerQueue calls;
@@ -24,7 +28,7 @@ public final class ElectionEvents {
         this.calls = calls;
     }
 
-    public void gained(LeaderElection election) {
+    public void gained(LeaderElection election, LeadershipTerm term) {
         announced = Optional.of(election.memberId());
         AtomicBoolean isWithdrawn = withdrawn;
         calls.add(() -> {
@@ -32,6 +36,13 @@ public final class ElectionEvents {
                 listener.gained(election);
             }
         });
+        if (!(listener instanceof Rehearsal)) {
+            LOG.info(
+                    "Leader of '{}', {} ms left, {}",
+                    election.namespace(),
+                    term.remaining().toMillis(),
+                    term.describe());
+        }
     }
 
     /** Ends the term. Without a loss the listener hears nothing, not even a {@link #gained} that still waits for a thread. */

@@ -56,9 +56,8 @@ final class Extender {
     /** Follows the request from now on. */
     void start() {
         schedule.restart(lease.request().autoExtend(), lease.request().maxHold());
-        if (schedule.isAutomatic()) {
-            schedule.soon(this::strengthen);
-        } else if (copies.awaitsConfirmation()) {
+        schedule.afterPeriod(this::extendNow);
+        if (copies.awaitsConfirmation()) {
             extendSoon();
         }
     }
@@ -70,11 +69,9 @@ final class Extender {
     }
 
     /** A long-held lease does not stay on a bare quorum until its first regular extension (S-A3). */
-    private void strengthen() {
-        if (copies.isWhole()) {
-            schedule.afterPeriod(this::extendNow);
-        } else {
-            extendNow();
+    void strengthen() {
+        if (schedule.isAutomatic() && !copies.isWhole()) {
+            extendSoon();
         }
     }
 

@@ -45,6 +45,7 @@ final class ExtensionRound implements Round.Course {
     private final LeaseCopies copies;
     private final Consumer<Result> whenDecided;
     private final Runnable repair;
+    private final Round round;
     private final long joinsBefore;
     private final ExtensionVerdict counting;
     private ExtensionVerdict.Verdict verdict = ExtensionVerdict.Verdict.UNKNOWN;
@@ -58,6 +59,7 @@ final class ExtensionRound implements Round.Course {
         this.copies = lease.copies();
         this.whenDecided = whenDecided;
         this.repair = repair;
+        this.round = new Round(nodes, lease.serial(), this);
         this.joinsBefore = copies.joins();
         this.counting = new ExtensionVerdict(copies.full(), nodes.quorum());
     }
@@ -67,7 +69,7 @@ final class ExtensionRound implements Round.Course {
         deadline = lease.startExtension(trust.validity(Duration.ofMillis(ttl.toMillis())));
         Duration timeout = Duration.ofNanos(
                 Math.max(lease.request().ttl().toNanos() / 10, nodes.timeout().toNanos()));
-        new Round(nodes, lease.serial(), this).ask(timeout, node -> lease.command(nodes, node, verb, ttl, fences));
+        round.ask(timeout, node -> lease.command(nodes, node, verb, ttl, fences));
     }
 
     @Override
@@ -115,6 +117,7 @@ final class ExtensionRound implements Round.Course {
 
     @Override
     public void settled(Votes votes) {
+        round.withdrawUnwritten(); // or retries would pile up behind them until every lease is lost
         if (verdict == ExtensionVerdict.Verdict.EXTENDED && !lease.hasEnded()) {
             votes.each(Vote.Kind.LOST, (vote, node) -> copies.missing(node));
             votes.each(Vote.Kind.GRANTED, this::confirm);

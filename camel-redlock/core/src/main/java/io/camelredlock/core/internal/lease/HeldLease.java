@@ -99,6 +99,10 @@ public final class HeldLease implements Lease {
         });
     }
 
+    public void strengthen() {
+        serial.run(extender::strengthen);
+    }
+
     void extendSoon() {
         serial.run(extender::extendSoon);
     }

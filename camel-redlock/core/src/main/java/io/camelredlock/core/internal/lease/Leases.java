@@ -7,6 +7,8 @@ import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.time.Timers;
 import io.camelredlock.core.internal.time.UserCallbacks;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +21,7 @@ public final class Leases {
     private final HeldLease.Shared shared;
     private final Timers timers;
     private final RedlockOptions options;
-    private final Set<HeldLease> held = ConcurrentHashMap.newKeySet();
+    private final Set<HeldLease> held = Collections.synchronizedSet(new LinkedHashSet<>()); // ordered for replays
     private volatile @Nullable Loss suspension;
 
     public Leases(NodeGroup nodes, NodeTrust trust, Timers timers, UserCallbacks callbacks, RedlockOptions options) {
@@ -47,7 +49,7 @@ public final class Leases {
 
     /** A node votes again. It may have lost keys, which the next extensions restore. */
     public void nodeAvailable() {
-        held.forEach(HeldLease::extendSoon);
+        List.copyOf(held).forEach(HeldLease::extendSoon);
     }
 
     /** Ends every lease without releasing it, including those granted before {@link #resume}. */
@@ -64,13 +66,13 @@ public final class Leases {
     private void endIfSuspended() {
         Loss why = suspension;
         if (why != null) {
-            held.forEach(lease -> lease.state().end(why));
+            List.copyOf(held).forEach(lease -> lease.state().end(why));
         }
     }
 
     /** Releases every lease. Completes when these releases and all earlier ones have ended. */
     public CompletableFuture<Void> close() {
-        held.forEach(lease -> {
+        List.copyOf(held).forEach(lease -> {
             lease.state().end(Losses.CLOSED);
             lease.giveBack();
         });

@@ -39,10 +39,12 @@ public final class NodeGroup {
     private final NodeTrust trust;
     private final Timers timers;
     private final Metrics metrics;
+    private final Evidence[] observed;
     private final RandomGenerator random;
 
     public NodeGroup(NodeLists lists, RedlockOptions options, NodeTrust trust, Timers timers, Environment environment) {
         this.nodes = lists.all();
+        this.observed = new Evidence[nodes.size()];
         this.quorum = Quorum.of(lists);
         this.options = options;
         this.trust = trust;
@@ -119,7 +121,10 @@ public final class NodeGroup {
 
     /** Records what a node showed of its data and clock. */
     public void observe(int node, Evidence evidence) {
-        trust.histories().observe(node, evidence);
+        if (evidence != observed[node]) { // the answers of one script call share their evidence
+            trust.histories().observe(node, evidence);
+            observed[node] = evidence;
+        }
     }
 
     Call call(int node, Command command, Consumer<Answer> recipient) {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends one command to each node at once and collects the votes.
  *
- * <p>Everything runs in the owner's serial executor: {@link Course#decided} once, {@link Course#settled} once, then
- * {@link Course#late} for each answer after the timeout. If a step throws, the missing votes count as failed and the
- * order stays the same. The timeout touches no connection (S-C2).
+ * <p>Everything runs in the owner's serial executor: {@link Course#decided} once, then {@link Course#settled} once. If
+ * a step throws, the missing votes count as failed and the order stays the same. The timeout touches no connection
+ * (S-C2).
  */
 public final class Round {
 
@@ -36,7 +36,7 @@ public final class Round {
         /** All votes have arrived or timed out. */
         default void settled(Votes votes) {}
 
-        /** An answer has arrived after the timeout. */
+        /** A vote has arrived or timed out after the decision. An answer may follow its own timeout. */
         default void late(int node, Vote vote) {}
 
         /** Lets the owner replace a vote before it counts. */
@@ -111,6 +111,11 @@ public final class Round {
         return sent.get(node);
     }
 
+    /** Withdraws the commands that still wait in the queue of a node. */
+    public void withdrawUnwritten() {
+        votes.each(Vote.Kind.UNANSWERED, (vote, node) -> mayHaveReached(node));
+    }
+
     private void send(Duration timeout, IntFunction<@Nullable Command> commands) {
         meter = nodes.startMeter();
         BitSet asked = new BitSet();
@@ -166,6 +171,9 @@ public final class Round {
 
     private void count(int node, Vote vote) {
         votes = votes.with(node, vote);
+        if (decided) {
+            course.late(node, vote);
+        }
         if (meter != null) {
             meter.voted(vote);
         }

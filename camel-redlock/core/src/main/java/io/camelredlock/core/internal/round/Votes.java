@@ -47,7 +47,12 @@ public final class Votes {
     public BitSet nodes(Vote.Kind... kinds) {
         BitSet nodes = new BitSet();
         for (Vote.Kind kind : kinds) {
-            each(kind, (vote, node) -> nodes.set(node));
+            for (int node = 0; node < votes.length; node++) {
+                Vote vote = votes[node];
+                if (vote != null && vote.kind() == kind) {
+                    nodes.set(node);
+                }
+            }
         }
         return nodes;
     }

@@ -13,6 +13,7 @@ import java.util.List;
 public final class ClockSkewDetector {
 
     private static final int SLICES = 8;
+    private static final long RESOLUTION_NANOS = 1_000_000;
 
     /** The bounds of the node's offset during one slice. */
     private static final class Slice {
@@ -48,9 +49,19 @@ public final class ClockSkewDetector {
         this.longestGapNanos = longestGapNanos;
     }
 
-    /** Whether the round trip was fast enough to prove a steady clock. */
+    /**
+     * Whether the round trip was fast enough to prove a steady clock. Nodes round their time down to milliseconds, so two
+     * samples near the limit can look like a step. The second then counts as slow, which costs a recheck instead of a wait.
+     */
     boolean isUsable(ClockSample sample) {
-        return ClockSamples.isWithin(sample, slowestNanos);
+        return ClockSamples.isWithin(sample, slowestNanos - RESOLUTION_NANOS)
+                || ClockSamples.isWithin(sample, slowestNanos) && !mayBeRounding(sample);
+    }
+
+    private boolean mayBeRounding(ClockSample sample) {
+        long excess =
+                spreadWith(ClockSamples.mostAheadNanos(sample), ClockSamples.leastAheadNanos(sample)) - toleranceNanos;
+        return excess > 0 && excess <= RESOLUTION_NANOS;
     }
 
     /**
@@ -106,8 +117,12 @@ public final class ClockSkewDetector {
     }
 
     private long spread() {
-        long highest = Long.MIN_VALUE;
-        long lowest = Long.MAX_VALUE;
+        return spreadWith(Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    private long spreadWith(long high, long low) {
+        long highest = high;
+        long lowest = low;
         for (Slice slice : slices) {
             highest = Math.max(highest, slice.highest);
             lowest = Math.min(lowest, slice.lowest);

@@ -35,9 +35,13 @@ public final class InlineSerialExecutor {
 
     /** Runs the task now, or, if a task is running, right after those before it. Tasks must be short and never block. */
     public void run(Runnable task) {
+        if (tasks.isEmpty() && waiting.compareAndSet(0, 1)) {
+            drain(task);
+            return;
+        }
         tasks.add(task);
         if (waiting.getAndIncrement() == 0) {
-            drain();
+            drain(tasks.remove());
         }
     }
 
@@ -46,10 +50,11 @@ public final class InlineSerialExecutor {
         return CompletableFuture.supplyAsync(steps, this::run).thenCompose(result -> result);
     }
 
-    private void drain() {
-        do {
+    private void drain(Runnable first) {
+        runGuarded(first);
+        while (waiting.decrementAndGet() > 0) {
             runGuarded(tasks.remove());
-        } while (waiting.decrementAndGet() > 0);
+        }
     }
 
     private void runGuarded(Runnable task) {

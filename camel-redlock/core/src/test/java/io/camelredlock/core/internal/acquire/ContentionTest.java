@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.acquire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.model.ModelNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Many attempts at the same time. */
+class ContentionTest {
+
+    private static final Duration TTL = Duration.ofSeconds(3);
+
+    private final ModelCluster cluster = new ModelCluster(3);
+    private final Member a = cluster.member("a");
+    private final Member b = cluster.member("b");
+
+    private static List<CompletableFuture<Optional<Lease>>> burst(Member member, Duration timeout) {
+        return IntStream.range(0, 1_000)
+                .mapToObj(lock -> member.redlock()
+                        .acquireAsync(member.redlock()
+                                .request("lock-" + lock)
+                                .timeout(timeout)
+                                .autoExtend(true)))
+                .toList();
+    }
+
+    @Test
+    void aBurstReachesTheNodesInPortions() {
+        a.links().forEach(link -> link.delay(Duration.ofMillis(2)));
+        List<CompletableFuture<Optional<Lease>>> all = burst(a, TTL);
+
+        cluster.pass(Duration.ofMillis(3));
+        assertThat(cluster.servers().get(0).count(Verb.ACQUIRE)).isBetween(1L, 256L);
+        cluster.pass(Duration.ofMillis(100));
+        assertThat(all).allMatch(lease -> lease.getNow(Optional.empty()).isPresent());
+    }
+
+    @Test
+    void aThrottledCallerKeepsItsTimeout() {
+        a.links().forEach(ModelNode::freeze);
+        List<CompletableFuture<Optional<Lease>>> all = burst(a, Duration.ofMillis(100));
+
+        cluster.pass(a.redlock().options().nodeTimeout().plusMillis(101));
+        assertThat(all).allMatch(CompletableFuture::isCompletedExceptionally);
+    }
+
+    @Test
+    void takeoverWaitsDoNotQueueBehindEachOther() {
+        ModelCluster strict = new ModelCluster(1, Takeover.STRICT);
+        List<CompletableFuture<Optional<Lease>>> all = burst(strict.member("a"), Duration.ofMinutes(1));
+
+        strict.pass(TTL.plusMillis(200));
+        assertThat(all).allMatch(lease -> lease.getNow(Optional.empty()).isPresent());
+    }
+
+    @Test
+    void aSlowNodeIsNotHealed() {
+        a.link(2).delay(Duration.ofMillis(40));
+        cluster.await(a.redlock().acquireAsync(a.redlock().request("orders").autoExtend(true)));
+        cluster.pass(Duration.ofMillis(500));
+
+        assertThat(cluster.holders("orders")).isEqualTo(3);
+        assertThat(cluster.servers().get(2).heals()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneOfTwoAdoptersWinsATie(boolean frozen) {
+        Lease given = cluster.tryAcquire(a, "orders").orElseThrow();
+        cluster.pass(Duration.ofMillis(50));
+        String handover = cluster.await(given.handoverAsync(TTL));
+        for (Member member : List.of(a, b)) {
+            if (frozen) {
+                member.link(2).freeze();
+            } else {
+                member.link(2).down(true);
+            }
+        }
+        a.link(1).delay(Duration.ofMillis(2));
+        b.link(0).delay(Duration.ofMillis(2));
+
+        List<CompletableFuture<Lease>> both = Stream.of(a, b)
+                .map(member -> member.redlock().adoptAsync(handover, as -> as))
+                .toList();
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(cluster.servers().get(0).count(Verb.ADOPT))
+                .as("swaps, with those after the tie")
+                .isGreaterThan(2);
+        assertThat(both)
+                .filteredOn(lease -> !lease.isCompletedExceptionally())
+                .singleElement()
+                .satisfies(winner -> {
+                    assertThat(cluster.await(cluster.await(winner).verifyAsync())
+                                    .isHeld())
+                            .isTrue();
+                    assertThat(winner.join().fencingToken()).isGreaterThan(given.fencingToken());
+                });
+    }
+
+    @Test
+    void anAdopterWithAShorterMaxTtlUsesThat() {
+        Redlock brief = cluster.member("c", RedlockOptions.builder().ttl(Duration.ofSeconds(2)))
+                .redlock();
+        String handover =
+                cluster.await(cluster.tryAcquire(a, "orders").orElseThrow().handoverAsync(TTL));
+
+        assertThat(cluster.await(brief.adoptAsync(handover, as -> as))
+                        .remaining()
+                        .toMillis())
+                .isBetween(1_900L, 2_000L);
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.acquire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Environment;
+import io.camelredlock.core.NodeLists;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.ModelCluster;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** How notifications move a waiter's next attempt. */
+class RetryPlanTest {
+
+    private static final long SECOND = 1_000_000_000;
+    private static final Answer.Present WINNER = new Answer.Present("winner", 5_000);
+
+    private final RetryPlan plan = subscribedPlan();
+
+    private static RetryPlan subscribedPlan() {
+        ModelCluster cluster = new ModelCluster(3);
+        ClientClock clock = new ClientClock(cluster.time(), 1);
+        Environment environment = new Environment(clock, clock, Runnable::run, new Random(1), () -> {});
+        NodeLists lists = NodeLists.of(cluster.member("a").links());
+        RedlockOptions options = RedlockOptions.defaults();
+        Timers timers = new Timers(environment);
+        RetryPlan plan = new RetryPlan(
+                new NodeGroup(lists, options, new NodeTrust(lists, options, clock), timers, environment),
+                timers,
+                options);
+        IntStream.range(0, 3).forEach(plan::afterWatching);
+        plan.attemptStarted();
+        return plan;
+    }
+
+    @Test
+    void aSingleWaiterTriesAsSoonAsAQuorumIsFree() {
+        assertThat(plan.afterRelease(0, 1)).isPositive();
+        assertThat(plan.afterRelease(1, 1)).isZero();
+    }
+
+    @Test
+    void aLoserSkipsItsTurnUntilTheNextRelease() {
+        plan.afterRelease(0, 100);
+        assertThat(plan.afterRelease(1, 100)).isBetween(1L, SECOND);
+        assertThat(plan.afterTaken(0, WINNER)).isEqualTo(RetryPlan.UNCHANGED);
+        assertThat(plan.afterTaken(1, WINNER)).isBetween(5 * SECOND, 6 * SECOND);
+        assertThat(plan.afterRelease(2, 100)).as("old news from a slow node").isEqualTo(RetryPlan.UNCHANGED);
+        assertThat(plan.afterRelease(0, 99)).isBetween(1L, SECOND);
+    }
+
+    @Test
+    void aSplitVoteCancelsNoTurn() {
+        plan.afterTaken(0, WINNER);
+        assertThat(plan.afterTaken(1, new Answer.Present("rival", 5_000))).isEqualTo(RetryPlan.UNCHANGED);
+    }
+}
