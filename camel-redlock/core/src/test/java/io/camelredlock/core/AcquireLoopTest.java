@@ -35,7 +35,7 @@ class AcquireLoopTest {
 
     @ParameterizedTest(name = "retryCount {0} makes {1} attempts")
     @CsvSource({"0,1", "1,2", "3,4"})
-    void l100_attemptsAreRetriesPlusOne(int retries, int expected) {
+    void attemptsAreRetriesPlusOne(int retries, int expected) {
         cluster.servers().forEach(server -> server.takeBy("x", ORDERS, Duration.ofSeconds(60)));
         Member polling = cluster.member("p", RedlockOptions.builder().notifications(false));
         LeaseRequest request = polling.redlock().request("orders").retryCount(retries);
@@ -48,7 +48,7 @@ class AcquireLoopTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 200, 2000})
-    void l29_theCallersTimeBoundsTheWait(int millis) {
+    void theCallersTimeBoundsTheWait(int millis) {
         a.links().forEach(ModelNode::freeze);
         long start = cluster.time().nanos();
 
@@ -86,7 +86,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void l115_oneSilentNodeDoesNotKeepAWaiterAsleep() {
+    void oneSilentNodeDoesNotKeepAWaiterAsleep() {
         Lease held = cluster.tryAcquire(a, "orders").orElseThrow();
         CompletableFuture<Optional<Lease>> waiting = contend(b, Duration.ofSeconds(30));
         cluster.pass(Duration.ofMillis(500));
@@ -144,7 +144,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void l114_unreachableNodesAreNotHammered() {
+    void unreachableNodesAreNotHammered() {
         a.links().forEach(link -> link.down(true));
         Member quick = cluster.member(
                 "q", RedlockOptions.builder().retryDelay(Duration.ofMillis(1)).retryJitter(Duration.ZERO));
@@ -194,7 +194,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void l113_closingAmidAnAttemptLeavesNothing() {
+    void closingAmidAnAttemptLeavesNothing() {
         for (int micros = 0; micros < 1200; micros += 50) {
             Member closing = cluster.member("closing");
             CompletableFuture<Optional<Lease>> attempt = contend(closing, Duration.ofSeconds(1));
@@ -208,7 +208,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void l33_aWaiterWhoseTurnNeverCameIsNotToldThatSomebodyHolds() {
+    void aWaiterWhoseTurnNeverCameIsNotToldThatSomebodyHolds() {
         a.links().forEach(ModelNode::freeze);
         contend(a, Duration.ofSeconds(10));
 

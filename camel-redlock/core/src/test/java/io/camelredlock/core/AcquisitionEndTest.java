@@ -27,12 +27,12 @@ class AcquisitionEndTest {
     }
 
     @Test
-    void l121_theTimeoutMayBeLongerThanNanosecondsCount() {
+    void theTimeoutMayBeLongerThanNanosecondsCount() {
         assertThat(cluster.await(acquire(Duration.ofSeconds(Long.MAX_VALUE)))).isPresent();
     }
 
     @Test
-    void whoeverStopsWaitingForTheFutureStopsWaitingForTheLock() {
+    void endingTheFutureEndsTheAcquisition() {
         Member other = cluster.member("b");
         Lease held = cluster.tryAcquire(other, "orders").orElseThrow();
         CompletableFuture<Optional<Lease>> waiting = acquire(Duration.ofMinutes(5));
@@ -48,7 +48,7 @@ class AcquisitionEndTest {
     }
 
     @Test
-    void l29_aCrowdWhoseTimeIsUpDuringAnOutageEnds() {
+    void aCrowdWhoseTimeIsUpDuringAnOutageEnds() {
         member.links().forEach(link -> link.down(true));
         List<CompletableFuture<Optional<Lease>>> crowd =
                 Stream.generate(() -> acquire(SECOND)).limit(5_000).toList();
@@ -63,7 +63,7 @@ class AcquisitionEndTest {
 
     /** 400 ms to ask once, and 500 ms for a vote: there is no time to ask again whether the clocks are right. */
     @Test
-    void l29_nodesThatAreFarAwayDoNotStretchTheTimeout() {
+    void nodesThatAreFarAwayDoNotStretchTheTimeout() {
         Member far = cluster.member("far", RedlockOptions.builder().ttl(Duration.ofSeconds(10)));
         far.links().forEach(link -> link.delay(Duration.ofMillis(200)));
         LeaseRequest request = far.redlock().request("orders").timeout(Duration.ofMillis(100));
@@ -75,7 +75,7 @@ class AcquisitionEndTest {
     }
 
     @Test
-    void l33_anAttemptThatAQuorumGrantedTooLateSaysSo() {
+    void anAttemptThatAQuorumGrantedTooLateSaysSo() {
         CompletableFuture<Optional<Lease>> attempt = acquire(Duration.ZERO);
         cluster.pass(Duration.ofNanos(300_000)); // all have granted, and then we stand still
         cluster.time().pause(Duration.ofSeconds(3));
@@ -87,7 +87,7 @@ class AcquisitionEndTest {
 
     /** In {@code strict} a single attempt never holds, though a quorum grants it; who waits meanwhile must not wait for its keys. */
     @Test
-    void whoSawTheGrantsOfAnAttemptThatFailedIsToldThatTheyAreGone() {
+    void aFailedQuorumWakesItsWaiters() {
         ModelCluster strict = new ModelCluster(3, Takeover.STRICT);
         Member waiter = strict.member("waiter");
         Member other = strict.member("other");
@@ -111,7 +111,7 @@ class AcquisitionEndTest {
     }
 
     @Test
-    void whatItsHolderAbandonedExpiresThoughTheEngineIsClosedBeforeTheGrantHasReturned() {
+    void closingDoesNotReleaseAnAbandonedLease() {
         ModelCluster cluster = new ModelCluster(3);
         ModelCluster.Member a = cluster.member("a");
         LeaseRequest once = a.redlock().request("orders").timeout(Duration.ZERO);

@@ -50,7 +50,7 @@ class AdoptRoundTest {
     }
 
     @Test
-    void whoAdoptsHoldsWithAHigherFencingTokenAndTheGiverHoldsNothing() {
+    void theAdopterReplacesTheGiverWithAHigherToken() {
         Lease given = hold();
         List<Loss> losses = new ArrayList<>();
         given.addListener((lost, loss) -> losses.add(loss));
@@ -84,7 +84,7 @@ class AdoptRoundTest {
     }
 
     @Test
-    void whatIsReleasedMeanwhileIsNotHandedOver() {
+    void aReleaseCancelsTheHandover() {
         Lease given = hold();
 
         CompletionStage<String> handover = given.handoverAsync(TTL);
@@ -108,7 +108,7 @@ class AdoptRoundTest {
     }
 
     @Test
-    void whatIsAdoptedAlreadyIsRefusedWithThatReasonAndUnharmed() {
+    void aSecondAdoptionIsRefusedAndHarmless() {
         String handover = handover(hold());
         Lease adopted = adopt(handover);
 
@@ -120,7 +120,7 @@ class AdoptRoundTest {
     }
 
     @Test
-    void whatIsAdoptedTooLateIsRefusedWithThatReason() {
+    void aLateAdoptionIsRefused() {
         String handover = handover(hold());
         cluster.pass(TTL.plusSeconds(1));
 
@@ -131,7 +131,7 @@ class AdoptRoundTest {
     }
 
     @Test
-    void whatIsHandedOverForLessTimeThanWasLeftStaysTakenUntilThatIsOver() {
+    void aShortHandoverDoesNotShortenTheKeys() {
         Duration less = TTL.dividedBy(3);
         Lease given = hold();
         String handover = cluster.await(given.handoverAsync(less));

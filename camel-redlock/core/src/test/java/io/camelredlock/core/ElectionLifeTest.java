@@ -41,7 +41,7 @@ class ElectionLifeTest {
 
     @ParameterizedTest(name = "node {0}")
     @ValueSource(ints = {0, 1, 2})
-    void l43_aNodeMayForgetRightAfterTheElection(int forgetful) {
+    void aNodeMayForgetRightAfterTheElection(int forgetful) {
         leading("orders");
 
         cluster.servers().get(forgetful).forget();
@@ -51,7 +51,7 @@ class ElectionLifeTest {
     }
 
     @Test
-    void whoIsEnabledWhileItsWorkStillDrainsGoesOnLeading() {
+    void enablingDuringTheDrainResumesTheTerm() {
         LeaderElection election = leading("orders");
         long term = election.fencingToken().orElseThrow();
 
@@ -77,7 +77,7 @@ class ElectionLifeTest {
     }
 
     @Test
-    void whoStoppedBeforeTheEngineWasClosedHearsNothing() {
+    void aStoppedElectionHearsNothingOfTheClose() {
         LeaderElection election = leading("orders");
         election.stop(new CompletableFuture<>());
 

@@ -76,7 +76,7 @@ class ElectionTest {
     }
 
     @Test
-    void c48_nothingHappensWhileAllIsWell() {
+    void nothingHappensWhileAllIsWell() {
         startBoth();
         long before = a.election.fencingToken().orElseThrow();
 
@@ -87,7 +87,7 @@ class ElectionTest {
     }
 
     @Test
-    void l30_anOrderlyStopHandsOverWithinMilliseconds() {
+    void anOrderlyStopHandsOverWithinMilliseconds() {
         startBoth();
 
         cluster.await(a.election.stop(CompletableFuture.completedFuture(null)));
@@ -124,7 +124,7 @@ class ElectionTest {
     }
 
     @Test
-    void c33_leadershipIsKeptUntilTheWorkHasDrained() {
+    void leadershipIsKeptUntilTheWorkHasDrained() {
         startBoth();
         CompletableFuture<Void> drained = new CompletableFuture<>();
 
@@ -156,7 +156,7 @@ class ElectionTest {
     }
 
     @Test
-    void l73_abandonedLeadershipIsNeitherExtendedNorReleased() {
+    void abandonedLeadershipIsNeitherExtendedNorReleased() {
         startBoth();
 
         a.election.abandon();
@@ -169,7 +169,7 @@ class ElectionTest {
     }
 
     @Test
-    void l02_aLeaderThatIsCutOffStepsDownBeforeItsKeysExpire() {
+    void aLeaderThatIsCutOffStepsDownBeforeItsKeysExpire() {
         startBoth();
         a.member.links().forEach(ModelNode::freeze);
 
@@ -201,7 +201,7 @@ class ElectionTest {
     }
 
     @Test
-    void c19_afterAPauseTheFirstAnswerIsAlreadyRight() {
+    void afterAPauseTheFirstAnswerIsAlreadyRight() {
         a.election.start();
         cluster.pass(Duration.ofMillis(20));
 
@@ -212,7 +212,7 @@ class ElectionTest {
     }
 
     @Test
-    void l04_theElectionSurvivesEveryOutage() {
+    void theElectionSurvivesEveryOutage() {
         startBoth();
 
         for (int round = 0; round < 5; round++) {
@@ -232,7 +232,7 @@ class ElectionTest {
     }
 
     @Test
-    void c56_deletedKeysEndTheTermAtTheNextExtension() {
+    void deletedKeysEndTheTermAtTheNextExtension() {
         startBoth();
 
         cluster.servers().forEach(server -> server.delete(ORDERS));
@@ -244,7 +244,7 @@ class ElectionTest {
     }
 
     @Test
-    void l55_aDisabledMemberHandsOverAndLooksOn() {
+    void aDisabledMemberHandsOverAndLooksOn() {
         startBoth();
 
         cluster.await(a.election.disable(CompletableFuture.completedFuture(null)));
@@ -262,7 +262,7 @@ class ElectionTest {
     }
 
     @Test
-    void l43_oneNodeAfterTheOtherMayRestartEmptyWithoutAnyChange() {
+    void oneNodeAfterTheOtherMayRestartEmptyWithoutAnyChange() {
         startBoth();
 
         for (int i = 0; i < 60; i++) {

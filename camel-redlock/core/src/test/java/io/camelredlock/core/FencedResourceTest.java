@@ -47,7 +47,7 @@ class FencedResourceTest {
     }
 
     @Test
-    void whatFailedHasBeenHereAllTheSame() {
+    void failedWorkStillRaisesTheToken() {
         assertThatThrownBy(() -> ledger.run(9, () -> {
                     throw new IOException("disk full");
                 }))

@@ -84,7 +84,7 @@ class InterleavingTest {
     }
 
     @Test
-    void whatWasHandedOverIsNotReleasedByItsGiver() {
+    void aGiverDoesNotReleaseAHandedOverLease() {
         visit("handoverAndRelease");
     }
 
@@ -94,12 +94,12 @@ class InterleavingTest {
     }
 
     @Test
-    void whoGivesUpAcquiringLeavesNothing() {
+    void aCancelledAcquisitionLeavesNothing() {
         visit("cancelledAcquire");
     }
 
     @Test
-    void whoWaitsInTheSameProcessGetsItNext() {
+    void aLocalWaiterGetsTheLockNext() {
         visit("queue");
     }
 }

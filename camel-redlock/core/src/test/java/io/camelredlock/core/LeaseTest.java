@@ -56,7 +56,7 @@ class LeaseTest {
     }
 
     @Test
-    void l20_afterAPauseTheFirstAnswerIsAlreadyRight() {
+    void afterAPauseTheFirstAnswerIsAlreadyRight() {
         Lease lease = hold(true);
 
         cluster.time().pause(TTL.multipliedBy(2)); // no timer runs, no message arrives
@@ -97,7 +97,7 @@ class LeaseTest {
     }
 
     @Test
-    void l01_aFailedExtensionIsRetriedWithinTheWindow() {
+    void aFailedExtensionIsRetriedWithinTheWindow() {
         Lease lease = hold(true);
         cluster.pass(Duration.ofMillis(100));
 
@@ -112,7 +112,7 @@ class LeaseTest {
     }
 
     @Test
-    void l39_silenceIsNoLossAndAnswersThatItIsGoneAreLossAtOnce() {
+    void silenceIsNoLossAndAnswersThatItIsGoneAreLossAtOnce() {
         Lease lease = hold(true);
         Duration before = lease.remaining();
         a.link(0).loseReplies(true);
@@ -132,7 +132,7 @@ class LeaseTest {
     }
 
     @Test
-    void l46_aNodeThatCameBackEmptyGetsTheLeaseBackAndCountsLater() {
+    void aNodeThatCameBackEmptyGetsTheLeaseBackAndCountsLater() {
         Lease lease = hold(true);
         cluster.pass(Duration.ofMillis(50)); // the third grant came after the attempt was decided
 
@@ -148,7 +148,7 @@ class LeaseTest {
     }
 
     @Test
-    void l46_aLeaseIsNotRebuiltFromOneRemainingCopy() {
+    void aLeaseIsNotRebuiltFromOneRemainingCopy() {
         hold(true);
 
         cluster.servers().get(1).forget();
@@ -161,7 +161,7 @@ class LeaseTest {
     }
 
     @Test
-    void l26_aLeaseDoesNotStayOnJustAQuorum() {
+    void aLeaseDoesNotStayOnJustAQuorum() {
         a.link(2).down(true);
         Lease lease = hold(true);
         assertThat(cluster.holders("orders")).isEqualTo(2);
@@ -175,7 +175,7 @@ class LeaseTest {
     }
 
     @Test
-    void l102_anExtensionReachesNodesTooWhoseGrantIsStillOnItsWay() {
+    void anExtensionReachesNodesTooWhoseGrantIsStillOnItsWay() {
         Duration longer = Duration.ofSeconds(9);
         for (int micros = 0; micros < 3000; micros += 100) {
             Member b = cluster.member("b", RedlockOptions.builder().ttl(TTL).maxTtl(longer));
@@ -195,7 +195,7 @@ class LeaseTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void l102_theEnginesOwnRoundsTakeNothingAwayThatWasAskedFor(boolean autoExtend) {
+    void theEnginesOwnRoundsTakeNothingAwayThatWasAskedFor(boolean autoExtend) {
         Duration longer = Duration.ofSeconds(9);
         Member b = cluster.member("b", RedlockOptions.builder().ttl(TTL).maxTtl(longer));
         LeaseRequest request = b.redlock().request("orders").autoExtend(autoExtend);
@@ -212,7 +212,7 @@ class LeaseTest {
     }
 
     @Test
-    void l102_extendSetsTheTimeAndExtendByAddsToIt() {
+    void extendSetsTheTimeAndExtendByAddsToIt() {
         Member b = cluster.member("b", RedlockOptions.builder().ttl(TTL).maxTtl(Duration.ofSeconds(20)));
         Lease lease = cluster.tryAcquire(b, "orders").orElseThrow();
 
@@ -242,7 +242,7 @@ class LeaseTest {
     }
 
     @Test
-    void l104_maxHoldEndsAutomaticExtensionForGood() {
+    void maxHoldEndsAutomaticExtensionForGood() {
         LeaseRequest request = a.redlock()
                 .request("orders")
                 .autoExtend(true)
@@ -284,7 +284,7 @@ class LeaseTest {
     }
 
     @Test
-    void aListenerThatComesLateIsToldAtOnceAndOneThatThrowsDisturbsNobody() {
+    void lateAndFailingListenersAreCalled() {
         Lease lease = hold(false);
         lease.addListener((lost, loss) -> {
             throw new IllegalStateException("theirs");

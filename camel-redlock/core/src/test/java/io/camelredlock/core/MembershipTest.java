@@ -49,7 +49,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoLeavesIsGoneAtOnce() {
+    void aLeavingMemberDisappearsAtOnce() {
         joinBoth();
         watch(a);
 
@@ -86,7 +86,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoStandsOnOneReachableNodeIsAMember() {
+    void oneReachableNodeIsEnoughForMembership() {
         b.link(0).down(true);
         b.link(1).down(true);
         joinBoth();
@@ -138,7 +138,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoOnlyLooksDoesNotStand() {
+    void aWatcherIsNoMember() {
         a.redlock().membership().join();
         watch(b);
 

@@ -53,7 +53,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void l44_aListenerThatFailsDisturbsNeitherTheElectionNorTheLease() {
+    void aListenerThatFailsDisturbsNeitherTheElectionNorTheLease() {
         LeaderElection election = a.redlock()
                 .election(
                         "orders",
@@ -76,7 +76,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void l74_whoRestartsUnderItsNameWaitsForItsFormerLeaseAndGetsAnother() {
+    void aRestartedMemberWaitsForItsFormerLease() {
         Lease former = cluster.await(acquiring(a, Duration.ZERO)).orElseThrow();
         cluster.pass(Duration.ofMillis(50));
         a.links().forEach(link -> link.down(true)); // as if it had been killed
@@ -91,7 +91,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void l75_aLossThatComesWithTheGainIsToldAfterItAndEndsTheTerm() {
+    void aLossThatComesWithTheGainIsToldAfterItAndEndsTheTerm() {
         LeaderElection election = a.redlock().election("orders", listener(this::forgetLeadership, () -> {}));
         election.start();
         cluster.pass(Duration.ofMillis(20));
@@ -108,7 +108,7 @@ class MisfortuneTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5, 10, 50, 99})
-    void l79_aTtlTooSmallToBeOfUseIsRefusedBeforeAnythingIsSent(long millis) {
+    void aTtlTooSmallToBeOfUseIsRefusedBeforeAnythingIsSent(long millis) {
         RedlockOptionsBuilder options = RedlockOptions.builder().ttl(Duration.ofMillis(millis));
 
         assertThatThrownBy(options::build)
@@ -120,7 +120,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void l79_noTimeLeftIsNoLease() {
+    void noTimeLeftIsNoLease() {
         Lease lease = cluster.tryAcquire(a, "orders").orElseThrow();
 
         cluster.time().pause(lease.remaining().minusNanos(1));
@@ -132,7 +132,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void l88_whoWaitsInTheSameProcessGetsTheLockAsSoonAsTheNodesAllow() {
+    void aLocalWaiterGetsTheLockOnceItIsFree() {
         a.links().forEach(link -> link.delay(Duration.ofMillis(1)));
         Lease first = cluster.await(acquiring(a, Duration.ZERO)).orElseThrow();
         CompletableFuture<Optional<Lease>> second = acquiring(a, Duration.ofSeconds(10));
@@ -147,7 +147,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void l88_aReleaseThatFailedBlocksNobodyInTheSameProcess() {
+    void aReleaseThatFailedBlocksNobodyInTheSameProcess() {
         Lease first = cluster.tryAcquire(a, "orders").orElseThrow();
         a.links().forEach(ModelNode::freeze);
         cluster.pass(TTL);
@@ -161,7 +161,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void l93_everySituationIsToldApart() throws Exception {
+    void everySituationIsToldApart() throws Exception {
         Member b = cluster.member("b");
         Lease lease = cluster.tryAcquire(a, "orders").orElseThrow();
         assertThat(cluster.tryAcquire(b, "orders")).as("held by another").isEmpty();

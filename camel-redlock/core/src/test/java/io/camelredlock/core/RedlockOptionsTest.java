@@ -55,7 +55,7 @@ class RedlockOptionsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("contradictions")
-    void l40_c18_contradictionsAreRefusedByName(String message, UnaryOperator<RedlockOptionsBuilder> change) {
+    void contradictionsAreRefusedByName(String message, UnaryOperator<RedlockOptionsBuilder> change) {
         assertThatThrownBy(() -> change.apply(RedlockOptions.builder()).build())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
@@ -89,7 +89,7 @@ class RedlockOptionsTest {
     }
 
     @Test
-    void l121_theLongestTtlDoesNotOverflow() {
+    void theLongestTtlDoesNotOverflow() {
         RedlockOptions options =
                 RedlockOptions.builder().ttl(Duration.ofDays(36_500)).build();
 
@@ -146,7 +146,7 @@ class RedlockOptionsTest {
     }
 
     @Test
-    void c26_noTwoEnginesShareAMemberIdWhateverIsConfigured() {
+    void noTwoEnginesShareAMemberIdWhateverIsConfigured() {
         RedlockOptions options = RedlockOptions.builder().memberId("same").build();
 
         String one = MemberId.makeUnique(options).memberId();

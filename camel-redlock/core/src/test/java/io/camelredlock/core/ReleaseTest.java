@@ -23,7 +23,7 @@ class ReleaseTest {
     }
 
     @Test
-    void l32_releaseOfAnExpiredLeaseSaysSo() {
+    void releaseOfAnExpiredLeaseSaysSo() {
         Lease lease = hold(false);
         cluster.pass(TTL.plusMillis(10));
 
@@ -31,7 +31,7 @@ class ReleaseTest {
     }
 
     @Test
-    void l22_releaseLeavesTheLeaseOfTheNextHolderAlone() {
+    void releaseLeavesTheLeaseOfTheNextHolderAlone() {
         Lease lease = hold(false);
         cluster.pass(TTL.plusMillis(10));
         Lease next = cluster.tryAcquire(cluster.member("b"), "orders").orElseThrow();
@@ -42,7 +42,7 @@ class ReleaseTest {
     }
 
     @Test
-    void l50_aReleaseThatFailedCanBeRepeated() {
+    void aReleaseThatFailedCanBeRepeated() {
         Lease lease = hold(false);
         a.link(0).down(true);
         a.link(1).down(true);
@@ -83,7 +83,7 @@ class ReleaseTest {
     }
 
     @Test
-    void l38_aReleaseDuringAnExtensionIsFinal() {
+    void aReleaseDuringAnExtensionIsFinal() {
         for (int micros = 0; micros < 1000; micros += 50) {
             Lease lease = hold(true);
             var extension = lease.extendAsync(TTL).toCompletableFuture();
@@ -98,7 +98,7 @@ class ReleaseTest {
     }
 
     @Test
-    void l11_nothingIsLeftBehindByACycle() {
+    void nothingIsLeftBehindByACycle() {
         for (int i = 0; i < 200; i++) {
             Lease lease = hold(true);
             cluster.pass(Duration.ofMillis(i % 7));
@@ -113,7 +113,7 @@ class ReleaseTest {
     }
 
     @Test
-    void whatWasAbandonedIsNotReleasedAtTheEndOfItsBlock() {
+    void closeDoesNotReleaseAnAbandonedLease() {
         Lease lease = hold(true);
 
         lease.abandon();

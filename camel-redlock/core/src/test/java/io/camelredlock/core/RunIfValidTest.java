@@ -57,7 +57,7 @@ class RunIfValidTest {
     }
 
     @Test
-    void whatTheWorkThrowsIsThrown() {
+    void anExceptionOfTheWorkPropagates() {
         assertThatThrownBy(() -> hold().runIfValid(Duration.ZERO, () -> {
                     throw new IOException("theirs");
                 }))

@@ -84,7 +84,7 @@ class TakeoverTest {
     }
 
     @Test
-    void whoKnewTheNewMemoryForAWhileWaitsOnlyForTheRest() {
+    void knowingTheNewDataShortensTheWait() {
         forget(0, 1, 2);
         contend(b, Duration.ZERO).handle((lease, failure) -> failure); // sees it, and has it marked
         cluster.pass(Duration.ofSeconds(2));

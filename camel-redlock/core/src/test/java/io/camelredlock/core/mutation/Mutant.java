@@ -25,7 +25,7 @@ enum Mutant {
             "Releaser",
             "if (!copies.wasIssued(node)) {",
             "if (!copies.wasIssued(node) || node >= nodes.size() / 2 + 1) {",
-            "QuorumTest#l31_nodesThatFellSilentAreReleasedToo"),
+            "QuorumTest#nodesThatFellSilentAreReleasedToo"),
     NO_WAIT("TakeoverRule", "if (quorum.isReachedBy(evident(grants))) {", "if (waitNanos > 0) {", "GUARDED"),
     WAIT_ENDED_EARLY(
             "TakeoverRule",
@@ -114,7 +114,7 @@ enum Mutant {
             "HeldLease",
             "state.loss() != Losses.HANDED_OVER",
             "!state.hasEnded()",
-            "InterleavingTest#whatWasHandedOverIsNotReleasedByItsGiver"),
+            "InterleavingTest#aGiverDoesNotReleaseAHandedOverLease"),
     NODES_THAT_DID_NOT_COUNT_FOR_THE_GIVER_COUNT(
             "AdoptRound",
             "        granted.and(full);\n",
@@ -131,7 +131,7 @@ enum Mutant {
             "ClockRecheck",
             "return Votes.ifKept(vote, grants.isSameData(node, vote));",
             "return vote;",
-            "AcquireAttemptTest#aGrantThatCameBackFromDiskBeforeTheSecondLookCountsForNothing"),
+            "AcquireAttemptTest#aGrantRestoredBeforeTheRecheckDoesNotCount"),
     EARLY_TIMER_ENDS_THE_WAIT(
             "TakeoverWait",
             "if (leftNanos() > 0) {",
@@ -156,12 +156,9 @@ enum Mutant {
             "NodeClocks",
             "return offMillis > slack ||",
             "return slack < 0 ||",
-            "WrongClockTest#tokensGrowThoughTheNodeWithTheWrongClockLeavesAndAnotherForgets"),
+            "WrongClockTest#tokensGrowAfterAWrongClockAndADataLoss"),
     EARLY_TIMER_ENDS_AN_ACQUISITION(
-            "AcquireLoop",
-            "if (isEarly) {",
-            "if (attempts < 0) {",
-            "EarlyTimersTest#whoWaitsForALockWaitsForTheWholeTimeout"),
+            "AcquireLoop", "if (isEarly) {", "if (attempts < 0) {", "EarlyTimersTest#aWaiterUsesItsWholeTimeout"),
     CALLBACK_WITHOUT_A_THREAD_DROPPED(
             "ListenerQueue",
             "timers.after(RETRY_NANOS, this::submit);",

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Call;
+import io.camelredlock.core.Environment;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Node;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Ticker;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.ForwardingNode;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Another thread ends a lease at each moment at which the engine reads the clock, while nodes lose the keys, are healed and
+ * extended. A node cannot tell a late heal from a wanted one, so nothing that makes or prolongs a key may be sent behind that end.
+ */
+class NothingBehindReleaseTest {
+
+    private static final Duration TTL = Duration.ofSeconds(3);
+    private static final int MOMENTS = 1_600;
+
+    /** A lease that is healed while another thread ends it at one moment. */
+    private static final class Scene {
+
+        private final ModelCluster cluster = new ModelCluster(3);
+        private final Random random;
+        private final List<RecordingNode> nodes = new ArrayList<>();
+        private final Redlock redlock;
+        private int readingsLeft = Integer.MAX_VALUE;
+        private Runnable otherThreads = () -> {};
+
+        Scene(int moment) {
+            random = new Random(moment);
+            ClientClock clock = new ClientClock(cluster.time(), 1);
+            cluster.servers().forEach(server -> {
+                ModelNode link = new ModelNode(cluster.time(), clock, server);
+                link.delay(() -> 100_000 + random.nextInt(400_000));
+                link.checkEvery(TTL.dividedBy(4));
+                nodes.add(new RecordingNode(link));
+            });
+            RedlockOptions options = RedlockOptions.builder().ttl(TTL).build();
+            Environment environment =
+                    new Environment(new Watched(clock), clock, Runnable::run, new Random(moment), () -> {});
+            redlock = new Redlock(nodes, options, environment);
+        }
+
+        /**
+         * A node loses the keys, and gets them back after the next extension. At that reading of the clock the engine's thread is held up
+         * in its step: another thread ends the lease, and answers come.
+         */
+        void play(int reading, Consumer<Lease> before, Consumer<Lease> during) {
+            Lease lease = cluster.await(
+                            redlock.acquireAsync(redlock.request("orders").autoExtend(true)))
+                    .orElseThrow();
+            cluster.pass(Duration.ofMillis(200));
+            cluster.servers().get(2).forget();
+            otherThreads = () -> {
+                during.accept(lease);
+                cluster.pass(Duration.ofMillis(2));
+            };
+            readingsLeft = reading;
+            lease.extendAsync(TTL);
+            before.accept(lease);
+            cluster.pass(Duration.ofMillis(300));
+        }
+
+        boolean isOver() {
+            return readingsLeft <= 0;
+        }
+
+        /** What the nodes were sent behind the end that could make or prolong a key. */
+        List<Verb> strays() {
+            return nodes.stream().flatMap(node -> node.strays.stream()).toList();
+        }
+
+        void ended() {
+            nodes.forEach(node -> node.ended = true);
+        }
+
+        /** Runs the other thread's part in the midst of a step of the engine, at one reading of the clock. */
+        private final class Watched implements Ticker {
+            private final ClientClock clock;
+
+            Watched(ClientClock clock) {
+                this.clock = clock;
+            }
+
+            @Override
+            public long nanos() {
+                if (--readingsLeft == 0) {
+                    otherThreads.run();
+                }
+                return clock.nanos();
+            }
+
+            @Override
+            public long wallMillis() {
+                return clock.wallMillis();
+            }
+        }
+    }
+
+    /** Notes what is sent behind a release, or behind another end. */
+    private static final class RecordingNode implements ForwardingNode {
+        private final ModelNode link;
+        private final List<Verb> strays = new ArrayList<>();
+        private boolean ended;
+
+        RecordingNode(ModelNode link) {
+            this.link = link;
+        }
+
+        @Override
+        public Node link() {
+            return link;
+        }
+
+        @Override
+        public Optional<Answer> submit(Call call) {
+            Verb verb = call.command().verb();
+            ended |= verb == Verb.RELEASE;
+            if (ended && NodeTrust.reliesOnKeptGrants(verb) && verb != Verb.VERIFY) {
+                strays.add(verb);
+            }
+            return link.submit(call);
+        }
+    }
+
+    @Test
+    void aReleaseIsTheLastThatANodeIsSent() {
+        int heals = 0;
+        for (int moment = 1; moment < MOMENTS; moment++) {
+            Scene scene = new Scene(moment);
+
+            scene.play(1 + moment / 20, lease -> {}, Lease::releaseAsync);
+
+            assertThat(scene.strays())
+                    .as("behind the release, moment %d", moment)
+                    .isEmpty();
+            if (scene.isOver()) {
+                assertThat(scene.cluster.holders("orders"))
+                        .as("moment %d", moment)
+                        .isZero();
+            }
+            heals += (int) scene.cluster.servers().get(2).count(Verb.HEAL);
+        }
+        assertThat(heals).as("leases that were healed meanwhile").isPositive();
+    }
+
+    @Test
+    void nothingIsSentForALeaseOnceItIsHandedOver() {
+        int given = 0;
+        for (int moment = 1; moment < MOMENTS; moment++) {
+            Scene scene = new Scene(moment);
+            CompletableFuture<String> handover = new CompletableFuture<>();
+
+            Consumer<Lease> give = lease -> lease.handoverAsync(TTL).thenAccept(text -> {
+                scene.ended();
+                handover.complete(text);
+            });
+            scene.play(1 + moment / 20, give, lease -> {});
+
+            assertThat(scene.strays())
+                    .as("behind the hand-over, moment %d", moment)
+                    .isEmpty();
+            given += handover.isDone() ? 1 : 0;
+        }
+        assertThat(given).as("hand-overs").isPositive();
+    }
+}

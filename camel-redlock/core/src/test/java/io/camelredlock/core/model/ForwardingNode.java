@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.model;
+
+import io.camelredlock.core.Node;
+import io.camelredlock.core.NodeListener;
+import io.camelredlock.core.Resource;
+
+/** Leaves to another node whatever a test does not want to see or change. */
+public interface ForwardingNode extends Node {
+
+    Node link();
+
+    @Override
+    default String name() {
+        return link().name();
+    }
+
+    @Override
+    default void start(NodeListener listener) {
+        link().start(listener);
+    }
+
+    @Override
+    default void watch(Resource resource) {
+        link().watch(resource);
+    }
+
+    @Override
+    default void unwatch(Resource resource) {
+        link().unwatch(resource);
+    }
+
+    @Override
+    default String condition() {
+        return link().condition();
+    }
+
+    @Override
+    default void close() {
+        link().close();
+    }
+}
