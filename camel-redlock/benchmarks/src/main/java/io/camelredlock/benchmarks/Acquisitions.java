@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Half of what an engine does: every lock is another one, and is released when the lap is over. */
+/** Acquires a new lock each time, and releases them all after the lap. */
 record Acquisitions(Engine engine, AtomicLong names, Queue<Lease> leases) implements Contestant {
 
     static Acquisitions of(Engine engine) {
@@ -37,7 +37,7 @@ record Acquisitions(Engine engine, AtomicLong names, Queue<Lease> leases) implem
         releases.forEach(release -> release.toCompletableFuture().join());
     }
 
-    /** The engine is its owner's to close. */
+    /** The owner of the engine closes it. */
     @Override
     public void close() {}
 }

@@ -48,7 +48,7 @@ final class BareRoute implements Contestant {
         back.shutdown();
     }
 
-    /** Goes away to a thread that is not the route's, and comes back on one that is. */
+    /** Switches to a foreign thread and back to a route thread. */
     private final class Elsewhere extends AsyncProcessorSupport {
 
         @Override

@@ -25,7 +25,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** What it costs to ask whether one still holds: no message, but the clock that goes on while the machine is suspended. */
+/** The cost of checking that a lease is valid. The check reads clocks and contacts no node. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -42,7 +42,7 @@ public class LeaseQuestions {
     });
     private final CompletableFuture<Lease> lease = new CompletableFuture<>();
 
-    /** Runs it: by one thread, and by several at once. */
+    /** Measures with one thread and with several. */
     public static void main(String[] arguments) throws RunnerException {
         Report report = new Report("lease-questions");
         Scale scale = Scale.of(arguments);

@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What a million different keys leave in memory that went through one dynamic step of a route: endpoints, MBeans and heap. */
+/** The endpoints, MBeans and heap that remain after a million different keys have passed one dynamic step. */
 final class ManyKeys {
 
     private static final int SENDERS = 32;

@@ -8,7 +8,7 @@ import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/** A Camel route that acquires and releases, for each caller the whole of it. */
+/** A Camel route that acquires and releases a lock within one call. */
 final class Routes implements Contestant {
 
     private static final String KEY = "key";
@@ -61,7 +61,7 @@ final class Routes implements Contestant {
         return dynamic ? "toD" : "to";
     }
 
-    /** Does it all, so that there is nothing left to release. */
+    /** The route also releases, so the returned action is empty. */
     @Override
     public Runnable acquire(int caller) {
         if (dynamic) {

@@ -25,23 +25,23 @@ class BatchSizeTest {
     }
 
     @Test
-    void aBusyNodeGetsSmallBatchesAgain() {
+    void slowBatchesShrinkToTheFloor() {
         answered(10, 0.1, 0.001);
 
         answered(10, 0.1, 0.25);
 
-        assertThat(size.get()).isEqualTo(16);
+        assertThat(size.get()).isEqualTo(60);
     }
 
     @Test
-    void aLongWayToTheNodeIsNoReasonForSmallBatches() {
+    void aLongRoundTripDoesNotShrinkBatches() {
         answered(10, 30, 0.001);
 
         assertThat(size.get()).isEqualTo(BatchSize.LARGEST);
     }
 
     @Test
-    void batchesThatAreNotFullDoNotMakeThemLarger() {
+    void onlyFullBatchesGrow() {
         for (int i = 0; i < 10; i++) {
             size.answered(1, 100_000);
         }
@@ -50,7 +50,7 @@ class BatchSizeTest {
     }
 
     @Test
-    void batchesStaySmallWhileAProcessThatHasJustStartedIsSlowIfTheWayIsKnown() {
+    void batchesStaySmallInAColdProcess() {
         size.answered(1, Duration.ofMillis(1).toNanos());
 
         answered(1, 1, 1);

@@ -52,7 +52,9 @@ public final class Batch {
         this.scripts = scripts;
         this.data = data;
         this.callbacks = callbacks;
-        calls.forEach(call -> entries.add(new Entry(call)));
+        for (Call call : calls) {
+            entries.add(new Entry(call));
+        }
     }
 
     /** Writes the calls and leaves the replies to {@link #run}. */
@@ -93,8 +95,9 @@ public final class Batch {
     }
 
     private Write write(List<Entry> open, NodeConnection connection) {
-        List<List<Entry>> groups =
-                CallGroups.of(open, Entry::command, (one, other) -> sharesCalls && scripts.canShare(one, other));
+        List<List<Entry>> groups = open.size() == 1
+                ? List.of(open)
+                : CallGroups.of(open, Entry::command, (one, other) -> sharesCalls && scripts.canShare(one, other));
         long sentNanos = data.now(); // The clock is read first, because a full buffer flushes itself.
         boolean needsInfo = false;
         for (List<Entry> group : groups) {
@@ -231,7 +234,9 @@ public final class Batch {
 
     private static List<Command> commands(List<Entry> group) {
         List<Command> commands = new ArrayList<>(group.size());
-        group.forEach(entry -> commands.add(entry.command()));
+        for (Entry entry : group) {
+            commands.add(entry.command());
+        }
         return commands;
     }
 

@@ -12,7 +12,11 @@ public final class BatchSize {
 
     private static final int SMALLEST = 16;
 
+    /** Several times the real cost. A batch that takes longer has waited for a core, and a smaller one would wait as long. */
+    private static final long COMMAND_NANOS = 50_000;
+
     private final long longestNanos;
+    private final int floor;
     private long quickestNanos = Long.MAX_VALUE;
     private int size = SMALLEST;
     private double averageCommands;
@@ -20,6 +24,7 @@ public final class BatchSize {
     /** An answer that takes longer than {@code longestNanos} is of no use. */
     public BatchSize(long longestNanos) {
         this.longestNanos = longestNanos;
+        this.floor = (int) Math.max(SMALLEST, Math.min(CallGroups.LARGEST, longestNanos / 8 / COMMAND_NANOS));
     }
 
     public int get() {
@@ -38,7 +43,7 @@ public final class BatchSize {
         long work = tookNanos - quickestNanos;
         long allowed = Math.max(longestNanos / 4 - quickestNanos, longestNanos / 8);
         if (work > allowed) {
-            size = Math.max(SMALLEST, size / 2);
+            size = Math.max(Math.min(floor, size), size / 2);
         } else if (commands == size && work < allowed / 2) {
             size = Math.min(LARGEST, 2 * size);
         }

@@ -5,7 +5,7 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -34,12 +34,8 @@ record ScriptAnswers(Fingerprint fingerprint, boolean fencing) {
     }
 
     private Answer asAsked(Command command) {
-        List<Long> counters = fencing ? command.fences() : List.of();
-        return switch (command.verb()) {
-            case ACQUIRE -> Answer.granted(counters);
-            case EXTEND -> Answer.ok(counters);
-            default -> Answer.ok(List.of());
-        };
+        List<Long> counters = fencing && !command.verb().isRelease() ? command.fences() : List.of();
+        return command.verb() == Verb.ACQUIRE ? Answer.granted(counters) : Answer.ok(counters);
     }
 
     private static String counterReason(String key) {
@@ -78,8 +74,12 @@ record ScriptAnswers(Fingerprint fingerprint, boolean fencing) {
     }
 
     private List<Long> counters(String rest) {
-        return rest.isEmpty() || !fencing
-                ? List.of()
-                : Arrays.stream(rest.split(" ")).map(Long::valueOf).toList();
+        List<Long> counters = new ArrayList<>();
+        if (fencing && !rest.isEmpty()) {
+            for (String counter : rest.split(" ")) {
+                counters.add(Long.valueOf(counter));
+            }
+        }
+        return counters;
     }
 }

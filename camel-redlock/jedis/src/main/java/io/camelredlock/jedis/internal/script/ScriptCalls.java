@@ -82,7 +82,9 @@ public final class ScriptCalls {
         if (isRelease) {
             arguments.add(wakes(first));
         } else {
-            nodeKeys.forEach(key -> arguments.add(Argument.of(key)));
+            for (String key : nodeKeys) {
+                arguments.add(Argument.of(key));
+            }
             arguments.add(fingerprints.argument()).add(longest).add(Argument.of(first.ttlMillis()));
             arguments
                     .add(Argument.of(first.member()))

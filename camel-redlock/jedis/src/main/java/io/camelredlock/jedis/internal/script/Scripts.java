@@ -70,11 +70,11 @@ public final class Scripts {
     }
 
     public static Script shared(Verb verb) {
-        return Objects.requireNonNull(SHARED.get(verb), verb::name);
+        return Objects.requireNonNull(SHARED.get(verb));
     }
 
     public static Script of(Verb verb) {
-        return Objects.requireNonNull(GENERAL.get(verb), verb::name);
+        return Objects.requireNonNull(GENERAL.get(verb));
     }
 
     public static List<Script> all() {

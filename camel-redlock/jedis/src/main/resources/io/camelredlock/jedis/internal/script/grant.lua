@@ -1,4 +1,4 @@
--- Stands between common.lua and the scripts that grant or prolong.
+-- Follows common.lua in the scripts that grant or extend.
 --
 -- ARGV    5 token  6 ttl, ms  7 member; then for each resource a number (its proposal or floor) and how long its meta
 --           hash outlives the grant, ms (0: for ever)
@@ -10,7 +10,7 @@ local function number(i)
   return tonumber(ARGV[6 + 2 * i])
 end
 
--- The reply if a counter, or a floor that would become one, is no number that this node's clock can explain (S-F1).
+-- Returns COUNTER if a counter or a floor is not a number, or more than a day ahead of the node's clock (S-F1).
 local function garbled(floors)
   local limit = (now + 86400000) * 1024
   for i = 1, #metas do
@@ -22,9 +22,8 @@ local function garbled(floors)
   end
 end
 
--- What is kept beside a grant that has so long to live. If the last one is gone, when it should have ended is kept, too: before its time
--- or at it; which of the two, a reader's clock will tell. Nobody holds for longer than the longest ttl, so a later time is one of a
--- clock that was set back.
+-- Writes the meta hash. If the previous grant was not released, its end moves to v (S-T3). An end beyond the longest ttl comes from a
+-- clock that was set back, and is cut.
 local function note(i, counter, left)
   local key, meta, keep = KEYS[2 * i], metas[i], tonumber(ARGV[7 + 2 * i])
   local ends, ended = string.format('%.0f', now + left), meta[4]
@@ -45,11 +44,10 @@ local function note(i, counter, left)
   end
 end
 
--- Writes all grants and answers with the counters. Those for which there is no new counter stay as they are.
+-- Writes the grants for which renewed() returns a counter, and replies with all counters.
 --
--- A command of a lost connection may arrive behind later ones, so it never shortens what they prolonged. What is there is prolonged
--- before anything else is written, as that takes no memory: Redis lets a script go on that has begun to write, even if its memory is
--- full.
+-- A command from a lost connection may arrive late, so it never shortens a grant. PEXPIRE runs first: it needs no memory, and Redis
+-- lets a script that has begun to write continue when its memory is full.
 local function grant(word, renewed)
   local texts, ttl = '', padded(ARGV[6], theirs)
   for i = 1, count do
