@@ -94,7 +94,9 @@ final class OptionTablesTest {
     private static String description(JsonObject entry) {
         String text = entry.getString("description").replace("|", "\\|");
         Collection<String> values = entry.getCollection("enum");
-        return values == null ? text : text + " Values: `" + String.join("`, `", values) + "`.";
+        return values == null || values.stream().allMatch(text::contains)
+                ? text
+                : text + " Values: `" + String.join("`, `", values) + "`.";
     }
 
     private static Map<String, JsonObject> component(String section) {

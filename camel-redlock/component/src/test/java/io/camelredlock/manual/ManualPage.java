@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A page in Markdown or AsciiDoc. */
+record ManualPage(Path file, String text) {
+
+    /** The groups are the line above the block, its language and its code. */
+    private static final Pattern BLOCK =
+            Pattern.compile("(?m)^(.*)\\n *(?:```|\\[source,)(\\w*)(?:]\\n----)?\\n((?s:.*?))^ *(?:```|----)$");
+
+    static ManualPage of(Path file) {
+        return new ManualPage(file, Repository.read(file));
+    }
+
+    static Stream<ManualPage> all() {
+        return Repository.files("**.{md,adoc}").map(ManualPage::of);
+    }
+
+    /** Blocks that are not part of the source that they name, and that the page does not admit to be untested. */
+    List<Snippet> unprovenSnippets() {
+        boolean warnsReader = prose().toLowerCase(Locale.ROOT).contains("untested");
+        return BLOCK.matcher(text)
+                .results()
+                .map(block -> new Snippet(block.group(1), block.group(2), block.group(3)))
+                .filter(Snippet::isCode)
+                .filter(snippet -> snippet.isMarkedUntested() ? !warnsReader : !snippet.isInItsSource())
+                .toList();
+    }
+
+    List<String> brokenLinks() {
+        Stream<String> links = Stream.concat(find("]\\(([^)\\s]+)\\)"), find("(?:link|xref):([^\\[\\s]+)\\["));
+        return Stream.concat(links, find("<<([\\w-]+)").map(anchor -> "#" + anchor))
+                .filter(link -> !link.contains("://") && !resolves(link))
+                .toList();
+    }
+
+    /** Paths from the root, source files and test classes that the page names in backticks, and that do not exist. */
+    List<String> missingFiles() {
+        Stream<String> paths = find("`((?:\\.ci|\\.mvn|camel-redlock|examples|src-docs)/[\\w./-]+)`")
+                .filter(path -> !path.contains("/target/") && !Files.exists(Repository.ROOT.resolve(path)));
+        Stream<String> names = find("`([\\w/]+\\.(?:java|lua)|[A-Z]\\w*[a-z](?:Test|IT))`")
+                .filter(name ->
+                        Repository.files("**/" + name + "{,.java}").findAny().isEmpty());
+        return Stream.concat(paths, names).toList();
+    }
+
+    /** The first group of each match outside of code blocks. */
+    Stream<String> find(String regex) {
+        return Pattern.compile(regex).matcher(prose()).results().map(match -> match.group(1));
+    }
+
+    private boolean resolves(String link) {
+        String[] parts = link.split("#", 2);
+        if (parts[0].isEmpty()) {
+            return hasAnchor(parts[1]);
+        }
+        Path target = file.resolveSibling(parts[0]);
+        return Files.exists(target) && (parts.length == 1 || of(target).hasAnchor(parts[1]));
+    }
+
+    private boolean hasAnchor(String anchor) {
+        return find("(?m)^[#=]+ (.+)")
+                .map(title -> title.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .anyMatch(anchor::equals);
+    }
+
+    private String prose() {
+        return BLOCK.matcher(text).replaceAll("$1").replaceAll("(?m)<!--.*-->|^//.*", "");
+    }
+
+    @Override
+    public String toString() {
+        return Repository.ROOT.relativize(file).toString();
+    }
+}
