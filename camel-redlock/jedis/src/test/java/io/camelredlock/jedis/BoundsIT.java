@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing takes longer than it may, whatever the nodes do: other time-outs here are so long that they would be noticed. */
+/** Every call ends within its timeout, whatever the nodes do. All other timeouts are long enough to be noticed. */
 final class BoundsIT {
 
     private static final Duration VOTE = Duration.ofMillis(200);

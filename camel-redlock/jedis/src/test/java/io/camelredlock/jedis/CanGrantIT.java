@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node is {@code ok} if it can grant. While it cannot, it says why, all the time, and the log says it once. */
+/** A node is {@code ok} only if it can grant. Otherwise its condition gives the reason, which is logged once. */
 final class CanGrantIT extends SingleNodeFixture {
 
     private static final Duration TTL = Duration.ofSeconds(2);

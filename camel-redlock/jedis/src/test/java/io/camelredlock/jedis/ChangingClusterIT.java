@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a node keeps of its cluster while that is changed (S-N3). */
+/** The configuration on a node during a change of the node list or of maxTtl (S-N3). */
 final class ChangingClusterIT extends SingleNodeFixture {
 
     @RegisterExtension
@@ -121,7 +121,7 @@ final class ChangingClusterIT extends SingleNodeFixture {
 
     @Test
     void theLongestTtlIsChangedInTheSameWay() {
-        Conversation old = converse(RedlockOptions.builder());
+        Conversation old = converse(RedlockOptions.builder().maxTtl(Duration.ofSeconds(10)));
         Conversation both = converse(
                 RedlockOptions.builder().maxTtl(Duration.ofSeconds(20)).previousMaxTtl(Duration.ofSeconds(10)));
         Conversation next = converse(RedlockOptions.builder().maxTtl(Duration.ofSeconds(20)));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Clients that differ in what no node refuses find that out (S-N3). */
+/** Clients detect differing settings that the nodes do not refuse (S-N3). */
 final class ClientNotesIT {
 
     private static final Duration TTL = Duration.ofSeconds(1);

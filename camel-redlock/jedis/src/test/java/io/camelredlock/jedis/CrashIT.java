@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that freeze, die or end, as processes do; and what a process of its own shows: its log, its resolver. */
+/** Members in their own JVMs: freezes, kills, exits, logs and name resolution. */
 final class CrashIT {
 
     private static final Duration TTL = Duration.ofSeconds(2);

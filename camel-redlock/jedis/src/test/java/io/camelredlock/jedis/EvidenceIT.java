@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What answers show of a node's memory and clock (S-T2 to S-T4), on a real server. */
+/** The evidence about a node's data and clock in its answers (S-T2 to S-T4). */
 class EvidenceIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What is over takes no room, and namespaces take little. */
+/** Ended leases leak nothing, and elections need little heap. */
 final class GrowthIT {
 
     @RegisterExtension

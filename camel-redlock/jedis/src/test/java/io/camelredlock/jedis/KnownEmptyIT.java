@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/** Which nodes may be marked as known to be empty, and what comes of it (S-T2). */
+/** Only unused masters can be marked as known to be empty (S-T2). */
 class KnownEmptyIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Never two leaders, and nobody who takes himself for one. */
+/** Two members never lead at once, and no member wrongly claims to lead. */
 final class LeaderSafetyIT {
 
     @RegisterExtension

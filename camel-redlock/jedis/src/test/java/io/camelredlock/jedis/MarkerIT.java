@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.CommandArguments;
 
-/** The marker of a node's memory: who writes it, and what it tells (S-T2), on a real server. */
+/** Writing, keeping and replacing the data marker of a node (S-T2). */
 @Tag("servers")
 class MarkerIT extends SingleNodeFixture {
     @RegisterExtension

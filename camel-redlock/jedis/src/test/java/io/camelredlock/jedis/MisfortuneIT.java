@@ -20,7 +20,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What befell users of other locks on real nodes, where no single class is to blame. */
+/** Restarts and connection resets that are known to break other lock libraries. */
 final class MisfortuneIT {
 
     private static final Duration TTL = Duration.ofSeconds(4);

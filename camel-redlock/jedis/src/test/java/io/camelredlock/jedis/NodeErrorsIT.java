@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever is thrown on a thread of a node, or instead of one, the node is used again afterwards. */
+/** A node recovers from errors on its threads and from threads that fail to start. */
 final class NodeErrorsIT extends SingleNodeFixture {
 
     @RegisterExtension

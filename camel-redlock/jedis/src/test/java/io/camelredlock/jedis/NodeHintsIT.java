@@ -16,7 +16,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What an operator is told of a node that votes, but not as well as it could. */
+/** Warnings about a node that still votes. */
 class NodeHintsIT {
 
     @RegisterExtension

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** What may be at an address: every mistake is told in words, and none is a hang or a grant. */
+/** A wrong kind of peer at an address is reported, and causes neither a hang nor a grant. */
 class NodePeersIT {
 
     @RegisterExtension
@@ -96,7 +96,7 @@ class NodePeersIT {
 
     @Test
     void aNameThatCannotBeResolvedIsNoErrorAtStart() {
-        try (Conversation conversation = brief("no-such-host.invalid:6379")) {
+        try (Conversation conversation = brief(Unreachable.UNRESOLVABLE)) {
             assertThat(conversation.ask(acquire("job", token(1))).reason())
                     .isEqualTo("not connected: the name cannot be resolved");
         }

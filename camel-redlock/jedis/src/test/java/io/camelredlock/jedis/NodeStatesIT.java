@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
-/** What a server may be up to: each is no vote but a reason in words, and is over when the server is well again. */
+/** A server that cannot grant gives a reason instead of a vote, and votes again after it recovers. */
 class NodeStatesIT {
 
     private static final Token MINE = token(1);

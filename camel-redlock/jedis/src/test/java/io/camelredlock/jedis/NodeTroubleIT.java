@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** One failing node of three costs only its vote. Two are reported with their causes. All recover by themselves. */
 final class NodeTroubleIT {
 
-    private static final Duration TTL = Duration.ofSeconds(2);
+    private static final Duration TTL = Duration.ofSeconds(4);
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = Engines.nodes(3);
@@ -40,7 +40,7 @@ final class NodeTroubleIT {
     final Engines engines = new Engines();
 
     private static RedlockOptionsBuilder options() {
-        return Engines.classic(TTL);
+        return Engines.classic(TTL).nodeTimeout(TTL.dividedBy(4)); // with one node out, no other may be late
     }
 
     @ParameterizedTest
@@ -128,7 +128,7 @@ final class NodeTroubleIT {
     @ParameterizedTest
     @EnumSource(names = {"PASSWORD_SET", "BUSY", "CANNOT_SAVE", "NO_REPLICAS"})
     void twoNodesInTroubleAreACleanLossWithTheirReason(Trouble trouble, RedisNodes nodes) throws Exception {
-        Redlock redlock = engines.connected(nodes.addresses(), options());
+        Redlock redlock = engines.connected(nodes.addresses(), Engines.classic(Duration.ofSeconds(2)));
         Lease lease = Engines.hold(redlock, "held");
         List<Loss> losses = new CopyOnWriteArrayList<>();
 

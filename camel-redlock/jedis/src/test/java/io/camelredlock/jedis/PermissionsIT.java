@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a user with few permissions can do, and what is said when one is missing. */
+/** The ACL permissions that the engine needs, and the messages for missing ones. */
 class PermissionsIT extends SingleNodeFixture {
 
     @RegisterExtension

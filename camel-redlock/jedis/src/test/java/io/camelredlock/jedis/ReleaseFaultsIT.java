@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is given back is gone everywhere, and whoever gives it back is told the truth. */
+/** Under faults, a release still reaches every node and reports the true result. */
 final class ReleaseFaultsIT {
 
     /** So long that a key which merely expires is noticed. */

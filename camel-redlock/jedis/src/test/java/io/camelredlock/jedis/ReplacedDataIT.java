@@ -45,6 +45,7 @@ final class ReplacedDataIT {
     void connect(RedisNodes nodes) {
         redis = nodes.get(0);
         copy = nodes.get(1);
+        nodes.forEach(node -> node.command("CONFIG", "SET", "repl-diskless-sync-delay", "0"));
         session = new PassiveSession(
                 Engines.options().nodes(redis.address()).clusterId("test").build(),
                 RedlockOptions.builder().takeover(Takeover.GUARDED).build());
@@ -56,19 +57,17 @@ final class ReplacedDataIT {
         redis.command("CONFIG", "SET", "repl-diskless-load", "disabled");
     }
 
-    /** Hazards 9 and 13 in one. */
     @ParameterizedTest(name = "sync over disk {0}, databases swapped {1}")
     @CsvSource({"no, disabled", "yes, disabled", "no, swapdb"})
     void anOlderCopyIsANewIncarnation(String overDisk, String load) {
         redis.command("CONFIG", "SET", "repl-diskless-load", load);
         copy.command("CONFIG", "SET", "repl-diskless-sync", overDisk.equals("yes") ? "no" : "yes");
-        copy.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
         replicate(copy, redis);
         Answer first = session.ask(acquire("job", MINE));
 
         assertThat(replicate(redis, copy)).as("how the data came").isEqualTo("full");
 
-        expectAnotherMemory(first, session.ask(acquire("job", THEIRS)));
+        expectNewIncarnation(first, session.ask(acquire("job", THEIRS)));
     }
 
     /** A replica that goes on where it was deletes what the other master did, which evicts or expires keys by rules of its own. */
@@ -83,10 +82,10 @@ final class ReplacedDataIT {
 
         assertThat(replicate(redis, copy)).as("how the data came").isEqualTo("partial");
 
-        expectAnotherMemory(first, session.ask(acquire("job", THEIRS)));
+        expectNewIncarnation(first, session.ask(acquire("job", THEIRS)));
     }
 
-    private void expectAnotherMemory(Answer before, Answer after) {
+    private void expectNewIncarnation(Answer before, Answer after) {
         Incarnation old = before.evidence().incarnation();
         Incarnation young = after.evidence().incarnation();
         assertThat(after.outcome()).as("the first grant is gone").isEqualTo(Outcome.GRANTED);
@@ -99,19 +98,15 @@ final class ReplacedDataIT {
 
     /** Gives a node the data of the other one, and lets each go its own way again; whether all of it, or what it lacked. */
     private static String replicate(RedisNode to, RedisNode from) {
-        long before = wholeCopies(from);
+        long before = fullSyncs(from);
         to.command("REPLICAOF", from.host(), Integer.toString(from.port()));
         await().atMost(PATIENCE)
                 .until(() -> to.ask(jedis -> jedis.info("replication")).contains("master_link_status:up"));
         to.command("REPLICAOF", "NO", "ONE");
-        return wholeCopies(from) > before ? "full" : "partial";
+        return fullSyncs(from) > before ? "full" : "partial";
     }
 
-    private static long wholeCopies(RedisNode from) {
-        return from.ask(jedis -> jedis.info("stats"))
-                .lines()
-                .filter(line -> line.startsWith("sync_full:"))
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(':') + 1)))
-                .sum();
+    private static long fullSyncs(RedisNode from) {
+        return Long.parseLong(from.info("sync_full"));
     }
 }

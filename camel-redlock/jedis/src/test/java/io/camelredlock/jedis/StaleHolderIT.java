@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever holds no more, and does not know it yet, is refused by what checks fencing tokens: the examples of the manual. */
+/** The manual's fenced resources refuse a holder that has lost its lease unawares. */
 final class StaleHolderIT {
 
     private static final Duration TTL = Duration.ofSeconds(1);

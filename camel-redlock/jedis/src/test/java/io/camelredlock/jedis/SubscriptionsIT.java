@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Who wishes to hear of a release hears of it, whatever happens to the connection in between. */
+/** Subscribers hear of releases, also across reconnects. */
 class SubscriptionsIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis;
 
-/** The same where what is told comes as pushes. */
+/** The same tests with the push messages of RESP3. */
 final class SubscriptionsInResp3IT extends SubscriptionsIT {
 
     @Override

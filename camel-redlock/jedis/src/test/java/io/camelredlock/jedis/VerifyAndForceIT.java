@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What is asked and done about a lease that somebody has, on real nodes, some of which are down. */
+/** Verifying and force-releasing a lease while some nodes are down. */
 final class VerifyAndForceIT {
 
     private static final Duration TTL = Duration.ofSeconds(3);

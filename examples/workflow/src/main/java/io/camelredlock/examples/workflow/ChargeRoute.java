@@ -6,10 +6,10 @@ import org.apache.camel.builder.RouteBuilder;
 /** The third step, in its own JVM. It adopts the lock from the message and hands it over again. */
 final class ChargeRoute extends RouteBuilder {
 
-    private final Orders orders;
+    private final OrderTable orders;
     private final Runnable pause;
 
-    ChargeRoute(Orders orders, Runnable pause) {
+    ChargeRoute(OrderTable orders, Runnable pause) {
         this.orders = orders;
         this.pause = pause;
     }

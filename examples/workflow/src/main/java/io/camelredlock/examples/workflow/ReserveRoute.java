@@ -6,9 +6,9 @@ import org.apache.camel.builder.RouteBuilder;
 /** The first two steps, on two threads. The lock follows the exchange through {@code seda} and is then handed over. */
 final class ReserveRoute extends RouteBuilder {
 
-    private final Orders orders;
+    private final OrderTable orders;
 
-    ReserveRoute(Orders orders) {
+    ReserveRoute(OrderTable orders) {
         this.orders = orders;
     }
 

@@ -6,9 +6,9 @@ import org.apache.camel.builder.RouteBuilder;
 /** The last step, in a third JVM. The lock is released when the exchange completes. */
 final class ShipRoute extends RouteBuilder {
 
-    private final Orders orders;
+    private final OrderTable orders;
 
-    ShipRoute(Orders orders) {
+    ShipRoute(OrderTable orders) {
         this.orders = orders;
     }
 

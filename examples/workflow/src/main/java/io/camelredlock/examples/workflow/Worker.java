@@ -26,7 +26,7 @@ final class Worker {
         Main camel = new Main();
         camel.bind("redlock", redlock(servers));
         camel.bind("jms", JmsComponent.jmsComponentAutoAcknowledge(new ActiveMQJMSConnectionFactory(servers.broker())));
-        camel.configure().addRoutesBuilder(routes(arguments[0], new Orders(servers.dataSource())));
+        camel.configure().addRoutesBuilder(routes(arguments[0], new OrderTable(servers.dataSource())));
         camel.addMainListener(new MainListenerSupport() {
             @Override
             public void afterStart(BaseMainSupport main) {
@@ -44,7 +44,7 @@ final class Worker {
         return redlock;
     }
 
-    private static RouteBuilder routes(String part, Orders orders) {
+    private static RouteBuilder routes(String part, OrderTable orders) {
         return switch (part) {
             case "reserve" -> new ReserveRoute(orders);
             case "charge" -> new ChargeRoute(orders, () -> {});

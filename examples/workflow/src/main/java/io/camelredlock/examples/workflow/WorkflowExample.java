@@ -31,7 +31,7 @@ public final class WorkflowExample {
         boolean passed;
         try (Servers servers = Servers.start();
                 Workers workers = new Workers(servers.addresses())) {
-            Orders orders = new Orders(servers.addresses().dataSource());
+            OrderTable orders = new OrderTable(servers.addresses().dataSource());
             orders.create();
             passed = switch (String.join(" ", arguments)) {
                 case "", "orderly" -> orderly(servers, workers, orders);
@@ -45,7 +45,7 @@ public final class WorkflowExample {
     }
 
     /** Sends every order twice, all at once. */
-    private static boolean orderly(Servers servers, Workers workers, Orders orders) throws Exception {
+    private static boolean orderly(Servers servers, Workers workers, OrderTable orders) throws Exception {
         for (String part : List.of("reserve", "charge", "ship")) {
             workers.start(part);
         }
@@ -59,7 +59,7 @@ public final class WorkflowExample {
     }
 
     /** Sends one order twice and freezes the charging JVM before the first run's write. */
-    private static boolean stale(Servers servers, Workers workers, Orders orders) throws Exception {
+    private static boolean stale(Servers servers, Workers workers, OrderTable orders) throws Exception {
         workers.start("reserve");
         workers.start("ship");
         JvmProcess frozen = workers.start("linger");

@@ -13,11 +13,11 @@ final class WriteStep implements Processor {
     static final String RUN = "run";
 
     private final String step;
-    private final Orders orders;
+    private final OrderTable orders;
     private final Runnable pause;
 
     /** {@code pause} runs between the last check of the lock and the write. */
-    WriteStep(String step, Orders orders, Runnable pause) {
+    WriteStep(String step, OrderTable orders, Runnable pause) {
         this.step = step;
         this.orders = orders;
         this.pause = pause;

@@ -8,6 +8,7 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Who stands among the members, as real nodes keep and tell it. */
-class MembersIT {
+/** The member list on real nodes. */
+class MemberListIT {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = Engines.nodes(3);
@@ -75,7 +76,11 @@ class MembersIT {
     void aCrashedMemberExpiresAfterAClockStep() {
         long ends = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
         redis.command("ZADD", KEY, Long.toString(ends), "crashed");
-        try (Conversation conversation = Conversation.with(redis.address())) {
+        RedlockOptions engine = RedlockOptions.builder()
+                .maxTtl(Duration.ofMillis(Conversation.TTL_MILLIS))
+                .build();
+        try (Conversation conversation =
+                Conversation.with(Engines.options().nodes(redis.address()).build(), engine)) {
             Answer seen = conversation.ask(stand("", 0));
 
             assertThat(ids(seen)).containsExactly("crashed");

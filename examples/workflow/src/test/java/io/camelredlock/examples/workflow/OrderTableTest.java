@@ -9,10 +9,10 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class OrdersTest {
+class OrderTableTest {
 
     private final JdbcDataSource memory = new JdbcDataSource();
-    private final Orders orders = new Orders(memory);
+    private final OrderTable orders = new OrderTable(memory);
 
     @BeforeEach
     void createTables() throws SQLException {

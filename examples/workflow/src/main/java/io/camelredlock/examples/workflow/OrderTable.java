@@ -10,11 +10,11 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /** The database. It knows no locks: it stores the highest fencing token of each order and refuses lower ones. */
-final class Orders {
+final class OrderTable {
 
     private final DataSource database;
 
-    Orders(DataSource database) {
+    OrderTable(DataSource database) {
         this.database = database;
     }
 
