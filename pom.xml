@@ -288,6 +288,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
+              <!-- Concatenation by invokedynamic costs a cold standby milliseconds at its first takeover. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>
