@@ -71,6 +71,7 @@ public final class DataCheck {
     public void follow(long configEpoch, LongSupplier askedNanos) {
         epoch = Long.toString(configEpoch);
         mandateNanos = askedNanos;
+        isForeignEpoch = true; // Until the server has shown its stored epoch.
     }
 
     /** Takes the server's identity from a full INFO, and refuses the server if a loss of its data would go unnoticed. */
@@ -180,10 +181,14 @@ public final class DataCheck {
         evictions.readPolicy(info(connection.read()).fields());
         evictions.readCounters(info(connection.read()).fields());
         ScriptReply reply = ScriptReply.of(result);
-        readStored(reply);
+
         missingPermission = "";
         if (result instanceof JedisDataException error) {
             readError(error);
+            // An error such as CLUSTERDOWN says nothing about the data. A missing marker would count as their loss.
+            reply = new ScriptReply("", 0, storedMarker, false, "");
+        } else {
+            readStored(reply);
         }
         lookedAt = evidence(reply, sent, received);
         isDoubtful = false;

@@ -28,11 +28,12 @@ public record NodeUri(Kind kind, List<NodeAddress> addresses, String masterName)
 
     /** Identifies the entry, with or without TLS and in whatever order the user wrote its addresses. */
     public String name() {
-        String sorted = addresses.stream().map(NodeAddress::toString).sorted().collect(joining("+"));
+        List<String> sorted =
+                addresses.stream().map(NodeAddress::toString).sorted().toList();
         return switch (kind) {
-            case ADDRESS -> sorted;
-            case SENTINEL -> sorted + "#" + masterName;
-            case CLUSTER -> sorted + "/cluster";
+            case ADDRESS -> sorted.get(0);
+            case SENTINEL -> String.join("+", sorted) + "#" + masterName;
+            case CLUSTER -> sorted.get(0) + "/cluster";
         };
     }
 

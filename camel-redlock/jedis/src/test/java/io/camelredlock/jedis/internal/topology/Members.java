@@ -33,8 +33,8 @@ final class Members implements AutoCloseable, Metrics {
     static final Duration TTL = Duration.ofSeconds(4);
 
     final AtomicInteger overlaps = new AtomicInteger();
-    final AtomicInteger missedExtensions = new AtomicInteger();
-    final AtomicInteger extensions = new AtomicInteger();
+    final List<String> missedExtensions = new CopyOnWriteArrayList<>();
+
     private final List<Redlock> engines = new ArrayList<>();
     private final List<LeaderElection> elections = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService referee = Executors.newSingleThreadScheduledExecutor();
@@ -85,7 +85,11 @@ final class Members implements AutoCloseable, Metrics {
 
     Redlock connect(JedisOptionsBuilder nodes, RedlockOptionsBuilder options) {
         Redlock engine = JedisRedlock.connect(
-                nodes.build(), options.memberId("member-" + engines.size()).build(), Thread::new, callbacks, this);
+                nodes.build(),
+                options.memberId("member-" + engines.size()).build(),
+                Thread::new,
+                callbacks,
+                engines.isEmpty() ? this : Metrics.NONE);
         engines.add(engine);
         return engine;
     }
@@ -123,10 +127,11 @@ final class Members implements AutoCloseable, Metrics {
                 .until(() -> true);
     }
 
+    /** Counts the extensions of the first member, which is the first leader if it competed alone. */
     @Override
     public void round(Verb verb, Result result, long nanos) {
-        if (verb == Verb.EXTEND) {
-            (result == Result.GRANTED ? extensions : missedExtensions).incrementAndGet();
+        if (verb == Verb.EXTEND && result != Result.GRANTED) {
+            missedExtensions.add(result + " after " + Duration.ofNanos(nanos));
         }
     }
 

@@ -2,13 +2,18 @@
 package io.camelredlock.jedis.internal.topology;
 
 import static io.camelredlock.jedis.internal.topology.Members.TTL;
+import static io.camelredlock.jedis.internal.topology.Members.acquire;
 import static io.camelredlock.jedis.internal.topology.Members.awaitVotes;
 import static io.camelredlock.jedis.internal.topology.Members.on;
+import static io.camelredlock.jedis.internal.topology.Members.options;
 import static io.camelredlock.jedis.internal.topology.Members.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -20,8 +25,10 @@ class RedisClusterIT {
 
     @TestFactory
     List<DynamicTest> scenarios() {
-        Scenarios scenarios =
-                new Scenarios().add("master named again", this::namedAgain).add("slot migrates", this::migration);
+        Scenarios scenarios = new Scenarios()
+                .add("master named again", this::namedAgain)
+                .add("slot migrates", this::migration)
+                .add("cluster briefly down", this::brieflyDown);
         for (MasterFault fault : MasterFault.values()) {
             scenarios.add("master " + fault, () -> failOver(fault));
         }
@@ -49,13 +56,14 @@ class RedisClusterIT {
             long term = compete(nodes, members);
             int shard = fault.ordinal() % nodes.size();
 
+            members.missedExtensions.clear(); // The rounds that confirm a new grant also count as extensions.
             RedisNode promoted = fault.inject(nodes.replication(), shard);
 
             assertThat(members.engine(1).tryAcquire("free"))
                     .as("a free lock needs no wait")
                     .isPresent();
             members.assertLasts(term, TTL.plusSeconds(1));
-            assertThat(members.missedExtensions).hasValue(0);
+            assertThat(members.missedExtensions).isEmpty();
             patiently()
                     .until(() -> promoted.get(Cell.values()[shard].tag() + "redlock-leader:orders")
                             .isPresent());
@@ -74,6 +82,27 @@ class RedisClusterIT {
             members.assertLasts(term, TTL);
             assertThat(nodes.get(0).get("{um}redlock-node:epoch"))
                     .contains("" + nodes.replication().epoch(0));
+        }
+    }
+
+    private void brieflyDown() throws InterruptedException {
+        try (RedisNodes nodes = RedisNodes.builder().cluster().nodes(1).start();
+                Members members = new Members()) {
+            RedisNode master = nodes.get(0);
+            Redlock engine =
+                    awaitVotes(members.connect(on(nodes.addresses()), options().ttl(Duration.ofSeconds(30))));
+            Lease lease = acquire(engine, "stock");
+
+            master.command("CLUSTER", "DELSLOTS", "0");
+            // The periodic checks of all three cells meet the error.
+            patiently()
+                    .until(() -> master.ask(jedis -> jedis.info("errorstats"))
+                            .matches("(?s).*CLUSTERDOWN:count=([6-9]|\\d\\d).*"));
+            master.command("CLUSTER", "ADDSLOTS", "0");
+            patiently().until(() -> master.ask(Jedis::clusterInfo).contains("cluster_state:ok"));
+
+            assertThat(lease.extend(engine.options().ttl())).isPositive();
+            assertThat(engine.tryAcquire("free")).isPresent();
         }
     }
 

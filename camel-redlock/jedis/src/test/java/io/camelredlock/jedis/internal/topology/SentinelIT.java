@@ -164,7 +164,7 @@ class SentinelIT {
 
     private void threeGroups(RedisNodes nodes, Members members) {
         long term = members.compete(3, on(nodes.addresses()));
-        patiently().until(() -> members.extensions.get() > 4);
+        members.assertLasts(term, TTL);
 
         MasterFault.KILLED.inject(nodes.replication(), 1);
 
