@@ -64,7 +64,8 @@ public final class NodeHistories {
 
     private synchronized void logWrongClocks() {
         for (int node = 0; node < nodes.size(); node++) {
-            wrongClocks.get(node).compared(clocks.isWrong(node), clocks.complaint(node));
+            boolean isWrong = clocks.isWrong(node);
+            wrongClocks.get(node).compared(isWrong, isWrong ? clocks.complaint(node) : "");
         }
     }
 
