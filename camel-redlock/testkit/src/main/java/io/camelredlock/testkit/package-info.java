@@ -19,6 +19,9 @@
  * delays, cuts or breaks the connections of a client; {@link io.camelredlock.testkit.JvmProcess} runs a main
  * class in a JVM of its own that can be frozen and killed. No process started here outlives the JVM that started it.
  *
+ * <p>{@code builder().sentinel()} and {@code builder().cluster()} start replicated masters, which
+ * {@link io.camelredlock.testkit.Replication} fails over.
+ *
  * <p>System properties: {@code redis.backend} = {@code embedded} (default), {@code containers} or {@code given};
  * {@code redis.nodes} = {@code host:port,host:port} uses these nodes (they must be empty and will be emptied);
  * {@code redis.image} names the image of the containers, {@code redis.binary} another program of the embedded servers,

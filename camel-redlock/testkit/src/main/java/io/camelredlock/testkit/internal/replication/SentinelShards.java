@@ -110,10 +110,10 @@ public final class SentinelShards extends Shards {
                         && healthy(jedis.sentinelSentinels(name)) == SENTINELS - 1));
     }
 
-    /** The only flag of a healthy server is its role. */
+    /** The only flag of a healthy server is its role. Valkey also keeps a peer's last vote that a master was down. */
     private static long healthy(List<Map<String, String>> servers) {
         return servers.stream()
-                .filter(server -> server.getOrDefault("flags", "").matches("master|slave|sentinel"))
+                .filter(server -> server.getOrDefault("flags", "").matches("master|slave|sentinel(,master_down)?"))
                 .count();
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit.internal.server;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -27,21 +26,12 @@ public final class ContainerServer implements Server {
         this.container = launch();
     }
 
-    /** Starts all at once and returns when all are ready; none is left running when one fails. */
     public static List<ContainerServer> startAll(List<ServerSettings> settings) {
         if (!DockerClientFactory.instance().isDockerAvailable()) {
             throw Unavailable.because("no container engine answers; start one or set DOCKER_HOST");
         }
         String image = RedisContainer.image();
-        List<ContainerServer> servers = new ArrayList<>();
-        try {
-            settings.forEach(one -> servers.add(new ContainerServer(image, one)));
-            servers.forEach(ContainerServer::awaitFirstStart);
-            return servers;
-        } catch (RuntimeException e) {
-            servers.forEach(ContainerServer::close);
-            throw e;
-        }
+        return Server.startAll(settings, one -> new ContainerServer(image, one), ContainerServer::awaitFirstStart);
     }
 
     @Override

@@ -37,19 +37,11 @@ public final class EmbeddedServer implements Server {
         this.process = launch();
     }
 
-    /** Starts all at once and returns when all are ready; none is left running when one fails. */
     public static List<EmbeddedServer> startAll(List<ServerSettings> settings) {
         Path binary = RedisBinary.path();
         boolean debugCommands = !RedisBinary.isVersion6();
-        List<EmbeddedServer> servers = new ArrayList<>();
-        try {
-            settings.forEach(one -> servers.add(new EmbeddedServer(binary, debugCommands, one)));
-            servers.forEach(EmbeddedServer::awaitFirstStart);
-            return servers;
-        } catch (RuntimeException e) {
-            servers.forEach(EmbeddedServer::close);
-            throw e;
-        }
+        return Server.startAll(
+                settings, one -> new EmbeddedServer(binary, debugCommands, one), EmbeddedServer::awaitFirstStart);
     }
 
     @Override

@@ -1,8 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit.internal.server;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
 /** One redis-server as its backend sees it. A backend that cannot do something throws {@link io.camelredlock.testkit.NotPossibleHereException}. */
 public interface Server extends AutoCloseable {
+
+    /** Launches all servers, then waits for each. If one fails, it closes them all. */
+    static <S extends Server> List<S> startAll(
+            List<ServerSettings> settings, Function<ServerSettings, S> launch, Consumer<S> awaitStart) {
+        List<S> servers = new ArrayList<>();
+        try {
+            settings.forEach(one -> servers.add(launch.apply(one)));
+            servers.forEach(awaitStart);
+            return servers;
+        } catch (RuntimeException e) {
+            servers.forEach(Server::close);
+            throw e;
+        }
+    }
 
     String host();
 
