@@ -3,7 +3,7 @@
       type: io.camelredlock.component.RedlockClusterService
       properties:
         nodes: "{{redis.nodes}}"
-        ttl: 5s
+        ttl: 4s
 - route:
     id: orders
     from:

@@ -44,7 +44,7 @@ public final class RedlockClusterView extends AbstractCamelClusterView implement
 
     @Override
     public CamelClusterMember getLocalMember() {
-        return RedlockMember.local(member.id(), election::isLeading);
+        return new RedlockMember(member.id(), true, election::isLeading);
     }
 
     /** Returns the members of the cluster, the local one first. All namespaces have the same members. */
@@ -58,8 +58,8 @@ public final class RedlockClusterView extends AbstractCamelClusterView implement
     }
 
     private CamelClusterMember remoteMember(String id) {
-        return RedlockMember.other(
-                id, () -> election.leaderId().filter(id::equals).isPresent());
+        return new RedlockMember(
+                id, false, () -> election.leaderId().filter(id::equals).isPresent());
     }
 
     /** Adds a listener. Like Camel's own views, a started view calls it at once, on this thread. */

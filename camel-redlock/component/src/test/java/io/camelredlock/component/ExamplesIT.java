@@ -43,7 +43,7 @@ final class ExamplesIT {
         try {
             await().atMost(SOON).until(() -> journal.has("works"));
             RedlockClusterService service = main.getCamelContext().hasService(RedlockClusterService.class);
-            assertThat(service.getTtl()).isEqualTo(5_000);
+            assertThat(service.getTtl()).isEqualTo(4_000);
         } finally {
             main.stop();
         }
@@ -53,7 +53,7 @@ final class ExamplesIT {
     void aServiceThatIsBoundToMainLeads() throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(REDIS.nodes().addresses());
-        service.setTtl(5_000);
+        service.setTtl(4_000);
         Main main = new Main();
         main.bind("cluster", service);
         main.configure().addRoutesBuilder(new RouteBuilder() {
@@ -86,7 +86,7 @@ final class ExamplesIT {
         try {
             await().atMost(SOON).until(() -> journal.has("works"));
             RedlockClusterService service = main.getCamelContext().hasService(RedlockClusterService.class);
-            assertThat(service.getTtl()).isEqualTo(5_000);
+            assertThat(service.getTtl()).isEqualTo(4_000);
             assertThat(service.views().member().id()).startsWith("orders-");
         } finally {
             main.stop();

@@ -57,6 +57,19 @@ final class RedlockComponentTest {
     }
 
     @Test
+    void aSubclassOfTheServiceMayOverrideGetters() throws Exception {
+        context.addService(new RedlockClusterService() {
+            @Override
+            public String getNodes() {
+                return NOBODY;
+            }
+        });
+        context.start();
+
+        assertThat(component.engine().get().nodes()).containsOnlyKeys(NOBODY);
+    }
+
+    @Test
     void aClusterServiceInTheRegistryIsSharedAndStarted() {
         context.getRegistry().bind("cluster", service);
         context.start();
@@ -165,7 +178,7 @@ final class RedlockComponentTest {
     }
 
     private EngineOptions options() {
-        return EngineOptions.of(component.getConfiguration(), component);
+        return EngineOptions.of(component::getConfiguration, component);
     }
 
     /** The error names the protocol, which shows whose settings were used. */

@@ -31,7 +31,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 @AutoConfiguration(before = {CamelAutoConfiguration.class, ClusteredRouteControllerAutoConfiguration.class})
 @ConditionalOnClass(CamelAutoConfiguration.class)
-@ConditionalOnProperty(prefix = "camel.cluster.redlock", name = "enabled", matchIfMissing = true)
+@ConditionalOnProperty(prefix = RedlockClusterProperties.PREFIX, name = "enabled", matchIfMissing = true)
 @Conditional(RedlockClusterServiceAutoConfiguration.OnNodes.class)
 @EnableConfigurationProperties(RedlockClusterProperties.class)
 final class RedlockClusterServiceAutoConfiguration {

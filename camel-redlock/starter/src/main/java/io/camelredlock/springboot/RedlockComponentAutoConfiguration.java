@@ -19,7 +19,7 @@ import org.springframework.core.env.Environment;
 /** Applies {@code camel.component.redlock.*} to the component. */
 @AutoConfiguration(before = CamelAutoConfiguration.class)
 @ConditionalOnClass(CamelAutoConfiguration.class)
-@ConditionalOnProperty(prefix = "camel.component.redlock", name = "enabled", matchIfMissing = true)
+@ConditionalOnProperty(prefix = RedlockComponentProperties.PREFIX, name = "enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RedlockComponentProperties.class)
 final class RedlockComponentAutoConfiguration {
 

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.RedlockClusterEvent;
 import io.camelredlock.component.RedlockClusterEvent.Kind;
+import io.camelredlock.component.internal.engine.BeanOptions;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.EngineOptions;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
@@ -66,7 +67,7 @@ public final class LocalMember {
     }
 
     private EngineOptions options() {
-        return EngineOptions.of(service.getConfiguration(), service);
+        return EngineOptions.of(() -> BeanOptions.configurationOf(service), service);
     }
 
     /** Returns the engine, and opens it first if necessary. */

@@ -7,14 +7,6 @@ import org.apache.camel.cluster.CamelClusterMember;
 /** A member as Camel sees it. Each call of {@link #isLeader} checks the current state. */
 public record RedlockMember(String id, boolean local, BooleanSupplier leads) implements CamelClusterMember {
 
-    public static RedlockMember local(String id, BooleanSupplier leads) {
-        return new RedlockMember(id, true, leads);
-    }
-
-    public static RedlockMember other(String id, BooleanSupplier leads) {
-        return new RedlockMember(id, false, leads);
-    }
-
     @Override
     public String getId() {
         return id;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConfiguration;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -23,6 +24,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class BeanOptions implements PropertyConfigurer, PropertyConfigurerGetter {
 
+    static final BeanOptions CONFIGURATION = new BeanOptions(RedlockConfiguration.class);
+
+    private static final BeanOptions SERVICE = new BeanOptions(RedlockClusterService.class);
     private static final Logger LOG = LoggerFactory.getLogger(BeanOptions.class);
 
     private final Class<?> bean;
@@ -46,6 +50,14 @@ public final class BeanOptions implements PropertyConfigurer, PropertyConfigurer
                 getters.putIfAbsent(name.replaceFirst("get|is", ""), method);
             }
         }
+    }
+
+    /** Copies the engine options of a cluster service through its getters, which a subclass may override. */
+    public static RedlockConfiguration configurationOf(Object service) {
+        RedlockConfiguration copy = new RedlockConfiguration();
+        CONFIGURATION.setters.forEach(
+                (name, setter) -> CONFIGURATION.invoke(setter, copy, SERVICE.getOptionValue(service, name, false)));
+        return copy;
     }
 
     Set<String> names() {

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.camel.CamelContext;
 import org.apache.camel.SSLContextParametersAware;
@@ -24,8 +25,10 @@ import redis.clients.jedis.DefaultRedisCredentials;
  */
 public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
 
-    public static EngineOptions of(RedlockConfiguration settings, SSLContextParametersAware owner) {
+    public static EngineOptions of(Supplier<RedlockConfiguration> current, SSLContextParametersAware owner) {
+        RedlockConfiguration settings = current.get();
         JedisOptionsBuilder connection = connection(settings);
+        credentials(current, connection);
         SSLContextParameters own = settings.getSslContextParameters();
         ifSet(
                 own != null ? own : owner.retrieveGlobalSslContextParameters(),
@@ -54,7 +57,6 @@ public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
                 .keyPrefix(settings.getKeyPrefix())
                 .connectTimeout(Duration.ofMillis(settings.getConnectTimeout()));
         ifSet(settings.getPreviousNodes(), list -> options.previousNodes(list));
-        credentials(settings, options);
         ifSet(settings.getSentinelUsername(), options::sentinelUsername);
         ifSet(settings.getSentinelPassword(), options::sentinelPassword);
         ifSet(settings.getAddressLag(), millis -> options.addressLag(Duration.ofMillis(millis)));
@@ -64,11 +66,14 @@ public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
     }
 
     /** Passes a password as a provider, so that the running engine sees later changes of user and password. */
-    private static void credentials(RedlockConfiguration settings, JedisOptionsBuilder options) {
+    private static void credentials(Supplier<RedlockConfiguration> current, JedisOptionsBuilder options) {
+        RedlockConfiguration settings = current.get();
         String password = Objects.requireNonNullElse(settings.getPassword(), "");
         if (settings.getCredentialsProvider() == null && !password.isEmpty()) {
-            options.credentialsProvider(
-                    () -> new DefaultRedisCredentials(settings.getUsername(), settings.getPassword()));
+            options.credentialsProvider(() -> {
+                RedlockConfiguration now = current.get();
+                return new DefaultRedisCredentials(now.getUsername(), now.getPassword());
+            });
         } else {
             options.password(password).credentialsProvider(settings.getCredentialsProvider());
             ifSet(settings.getUsername(), options::username);

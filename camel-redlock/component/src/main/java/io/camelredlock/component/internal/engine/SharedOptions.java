@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharedOptions {
 
     private static final Set<String> NODE_LISTS = Set.of("nodes", "previousNodes");
-    private static final BeanOptions OPTIONS = new BeanOptions(RedlockConfiguration.class);
+    private static final BeanOptions OPTIONS = BeanOptions.CONFIGURATION;
     private static final RedlockConfiguration DEFAULTS = new RedlockConfiguration();
 
     private SharedOptions() {}

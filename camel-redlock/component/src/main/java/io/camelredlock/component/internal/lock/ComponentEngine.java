@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.NamespaceWatch;
+import io.camelredlock.component.internal.engine.BeanOptions;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.EngineOptions;
 import io.camelredlock.component.internal.engine.SharedOptions;
@@ -119,7 +120,7 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
             throw new RejectedExecutionException("the redlock component is stopped"); // the engine would leak
         }
         CamelEngine engine =
-                monitor.open(EngineOptions.of(component.getConfiguration(), component), LABEL, (present, nodes) -> {});
+                monitor.open(EngineOptions.of(component::getConfiguration, component), LABEL, (present, nodes) -> {});
         own = engine;
         monitor.registerHealthCheck(LABEL, () -> report(engine), () -> HealthCheckMode.readiness);
         monitor.registerMBean(mbean.apply(() -> report(engine)), LABEL, "redlock");
@@ -138,7 +139,7 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
     }
 
     private void share(RedlockClusterService service) {
-        SharedOptions.check(component.getConfiguration(), service.getConfiguration());
+        SharedOptions.check(component.getConfiguration(), BeanOptions.configurationOf(service));
         try {
             component.getCamelContext().addService(service); // a service that is only in the registry would never start
         } catch (Exception failed) {

@@ -198,7 +198,7 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
     String describe(Exchange asking) {
         return "exchange " + exchangeId
                 + (isOwnedBy(asking)
-                        ? ", another part of the same unit of work, which keeps it until all are over if it does not release it"
+                        ? ", another part of the same unit of work, which keeps it until a release step or the end of all parts"
                         : "");
     }
 

@@ -22,18 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Hands leases to other processes and adopts them. Never blocks. Apart from removing the hand-over header, only the
  * returned result changes the exchange.
  */
-final class HandoverOperations {
-
-    private final ComponentLocks locks;
-    private final LockSettings settings;
-    private final Executor threads;
-
-    /** Delivers results on the executor. */
-    HandoverOperations(ComponentLocks locks, LockSettings settings, Executor threads) {
-        this.locks = locks;
-        this.settings = settings;
-        this.threads = threads;
-    }
+record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
     /** Ends the lease in this process and puts the hand-over string into the message. */
     StepResult.Pending handOver(LockCall call, Exchange exchange) throws LockNotHeldException {
@@ -46,7 +35,7 @@ final class HandoverOperations {
                     ResultHeaders.handedOver(given, lock.lease().resources());
                     put(text, call.handoverHeader(), given.getMessage());
                 },
-                threads));
+                resultThreads));
     }
 
     /** Continues a handed-over lease as a lock of this exchange. */
@@ -55,7 +44,7 @@ final class HandoverOperations {
         LockRules.refuseScopeOfOneCall(settings, exchange);
         CompletableFuture<Lease> adopting = adopting(call, take(call.handoverHeader(), exchange.getMessage()));
         return new StepResult.Pending(
-                adopting.handleAsync((lease, failure) -> adopted(call, lease, failure), threads),
+                adopting.handleAsync((lease, failure) -> adopted(call, lease, failure), resultThreads),
                 () -> releaseOnArrival(adopting));
     }
 

@@ -17,18 +17,7 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the operations of a step. Never blocks; only the returned result changes the exchange. */
-final class LockOperations {
-
-    private final ComponentLocks locks;
-    private final LockSettings settings;
-    private final Executor threads;
-
-    /** Delivers results on the executor. */
-    LockOperations(ComponentLocks locks, LockSettings settings, Executor threads) {
-        this.locks = locks;
-        this.settings = settings;
-        this.threads = threads;
-    }
+record LockOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
     /**
      * Starts the operation.
@@ -41,8 +30,8 @@ final class LockOperations {
             case extend -> extend(call, exchange);
             case release -> release(call, exchange);
             case status -> status(call, exchange);
-            case handover -> new HandoverOperations(locks, settings, threads).handOver(call, exchange);
-            case adopt -> new HandoverOperations(locks, settings, threads).adopt(call, exchange);
+            case handover -> new HandoverOperations(locks, settings, resultThreads).handOver(call, exchange);
+            case adopt -> new HandoverOperations(locks, settings, resultThreads).adopt(call, exchange);
         };
     }
 
@@ -60,7 +49,7 @@ final class LockOperations {
         }
         refuseWaitingForItself(call.resources(), exchange);
         LockRules.refuseScopeOfOneCall(settings, exchange);
-        CompletableFuture<Optional<Lease>> acquiring = locks.acquire(request, threads);
+        CompletableFuture<Optional<Lease>> acquiring = locks.acquire(request, resultThreads);
         CompletionStage<StepResult> result = acquiring.handle((lease, failure) -> acquired(call, lease, failure));
         return new StepResult.Pending(result, () -> giveUp(acquiring));
     }
@@ -102,7 +91,7 @@ final class LockOperations {
                 : lease.extendAsync(
                         ttl != null ? ttl : locks.redlock().options().ttl());
         return new StepResult.Pending(extending.thenApplyAsync(
-                left -> extended -> ResultHeaders.held(extended, call.resources(), lease), threads));
+                left -> extended -> ResultHeaders.held(extended, call.resources(), lease), resultThreads));
     }
 
     private StepResult.Pending release(LockCall call, Exchange exchange) throws LockNotHeldException {
@@ -121,7 +110,7 @@ final class LockOperations {
             return done(entered -> ResultHeaders.released(entered, call.resources(), "STILL_HELD"));
         }
         boolean deferred = lock.isWithinMinHold();
-        CompletionStage<Release> releasing = lock.release(threads);
+        CompletionStage<Release> releasing = lock.release(resultThreads);
         CompletionStage<String> what =
                 deferred ? CompletableFuture.completedFuture("PUT_OFF") : releasing.thenApply(Release::name);
         return new StepResult.Pending(what.thenApply(text -> released -> {
@@ -139,7 +128,7 @@ final class LockOperations {
         return new StepResult.Pending(locks.redlock()
                 .inspectAsync(call.resources().get(0))
                 .thenApplyAsync(
-                        holder -> seen -> ResultHeaders.status(seen, call.resources(), lease, holder), threads));
+                        holder -> seen -> ResultHeaders.status(seen, call.resources(), lease, holder), resultThreads));
     }
 
     private static StepResult.Pending done(StepResult result) {

@@ -44,7 +44,7 @@ final class EngineOptionsTest {
 
     private EngineOptions options() {
         service.setCamelContext(context);
-        return EngineOptions.of(service.getConfiguration(), service);
+        return EngineOptions.of(() -> BeanOptions.configurationOf(service), service);
     }
 
     static Stream<Arguments> badInput() {

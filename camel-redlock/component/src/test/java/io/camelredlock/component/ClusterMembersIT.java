@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who takes part in a cluster, as each member, each namespace and each kind of listener sees it. */
 @Tag("camel-versions")
-final class MembersIT extends TwoMembers {
+final class ClusterMembersIT extends TwoMembers {
 
     @Test
     void everyMemberSeesAllInEveryNamespaceAndWhoOfThemLeads() throws Exception {
