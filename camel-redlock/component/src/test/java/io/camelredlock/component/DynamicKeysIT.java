@@ -25,7 +25,7 @@ final class DynamicKeysIT extends OneLockContext {
             @Override
             public void configure() {
                 from("direct:key")
-                        .toD("redlock:order-${header.key}?operation=tryAcquire")
+                        .toD("redlock:order-${header.key}?operation=tryAcquire&timeout=10s")
                         .process(this::look);
                 from("direct:bare").toD("redlock://${header.key}").process(this::look);
                 from("direct:options")

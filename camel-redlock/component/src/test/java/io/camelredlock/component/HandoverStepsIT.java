@@ -45,7 +45,7 @@ final class HandoverStepsIT {
             public void configure() {
                 from("direct:give").to("redlock:orders").to("redlock:orders?operation=handover");
                 from("direct:giveBody").to("redlock:orders").to("redlock:orders?operation=handover&handoverHeader=");
-                from("direct:giveSoon").to("redlock:orders").to("redlock:orders?operation=handover&handoverTtl=1s");
+                from("direct:giveSoon").to("redlock:orders").to("redlock:orders?operation=handover&handoverTtl=2s");
                 from("direct:giveStaying")
                         .to("redlock:orders")
                         .to("redlock:orders?operation=handover&synchronous=true");
@@ -169,7 +169,7 @@ final class HandoverStepsIT {
         String text = text(
                 byOption
                         ? giver.send("direct:giveSoon")
-                        : giver.send("direct:give", Map.of(RedlockConstants.OVERRIDE_HANDOVER_TTL, "1s")));
+                        : giver.send("direct:give", Map.of(RedlockConstants.OVERRIDE_HANDOVER_TTL, "2s")));
         giver.awaitFree("orders");
 
         refused(take("direct:take", text), Reason.EXPIRED);

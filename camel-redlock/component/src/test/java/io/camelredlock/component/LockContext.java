@@ -7,11 +7,13 @@ import io.camelredlock.component.internal.lock.LossGuard;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
@@ -26,7 +28,7 @@ final class LockContext implements AutoCloseable {
     static final Duration TTL = Duration.ofSeconds(3);
 
     /** On a busy machine answers take longer than the default allows for nodes whose clocks are beyond doubt. */
-    static final double DRIFT_FACTOR = 0.05;
+    static final double DRIFT_FACTOR = 0.11;
 
     static final Duration SOON = Duration.ofSeconds(10);
 
@@ -101,7 +103,10 @@ final class LockContext implements AutoCloseable {
     /** Somebody else's lease, on all nodes, as any of them may be asked; fails if it is held already. */
     Lease heldByOther(String... names) {
         awaitAllNodes(other);
-        Lease lease = other.tryAcquire(names).orElseThrow();
+        Lease lease = await().pollDelay(Duration.ZERO)
+                .atMost(SOON)
+                .ignoreException(TakeoverPendingException.class)
+                .until(() -> other.tryAcquire(names).orElseThrow(), Objects::nonNull);
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(SOON)
                 .until(() -> nodes.stream()

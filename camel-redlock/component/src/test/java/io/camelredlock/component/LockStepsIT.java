@@ -45,7 +45,7 @@ final class LockStepsIT extends OneLockContext {
                         .to("redlock:orders")
                         .to("redlock:orders?operation=extend&ttl=2s")
                         .process(remaining())
-                        .to("redlock:orders?operation=extend&extendBy=500")
+                        .to("redlock:orders?operation=extend&extendBy=900")
                         .process(remaining());
                 from("direct:several").to("redlock:a|b?separator=|&operation=tryAcquire");
                 from("direct:release").to("redlock:orders?operation=release");

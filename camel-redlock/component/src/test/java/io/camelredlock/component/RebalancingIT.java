@@ -18,10 +18,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Twelve namespaces that Camel's rebalancing service spreads over the members. */
-@ResourceLock("child JVMs")
 @Tag("camel-versions")
 final class RebalancingIT {
 
@@ -43,6 +41,7 @@ final class RebalancingIT {
     private static void assertSpreadWithAThirdThatDies(RedisNodes nodes, RebalancedMember a, RebalancedMember b) {
         CompletableFuture<String> up = new CompletableFuture<>();
         try (JvmProcess c = JvmProcess.of(RebalancedMember.class)
+                .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
                 .arguments(nodes.addresses(), "c")
                 .onLine(up::complete)
                 .start()) {

@@ -99,6 +99,7 @@ final class RollingRestartIT {
             members.put(
                     name,
                     JvmProcess.of(WorkingJvm.class)
+                            .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
                             .arguments(nodes.addresses(), name, Long.toString(stopTime.toMillis()))
                             .onLine(this::heard)
                             .start());

@@ -20,14 +20,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Many exchanges over few keys in three JVMs: some fail, some outstay their lock, and one JVM is killed with all it does and another
  * one takes its place. {@code -Dredlock.long=true} runs ten thousand exchanges over two hundred keys. Says how many of
  * them failed, lost their lock or got none.
  */
-@ResourceLock("child JVMs")
+@Isolated("keeps all cores busy")
 final class SoakIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");

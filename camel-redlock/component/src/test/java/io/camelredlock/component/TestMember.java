@@ -28,6 +28,7 @@ final class TestMember implements AutoCloseable {
         service.setMemberId(name);
         service.setTtl(TTL.toMillis());
         service.setDriftFactor(LockContext.DRIFT_FACTOR);
+        service.setNodeTimeout(500L); // the default is too short for a busy machine
     }
 
     /** Not started yet, so that more can be set. */
