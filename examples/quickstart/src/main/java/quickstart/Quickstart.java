@@ -9,16 +9,16 @@ import org.apache.camel.main.Main;
 /** One member. Enter stops it but not its Redis nodes, so that another member takes over. */
 public class Quickstart extends RouteBuilder {
     public static void main(String[] args) throws Exception {
-        String given = System.getProperty("nodes");
-        String nodes = given != null ? given : RedisNodes.start(3).addresses();
+        String nodes = System.getProperty("nodes");
         RedlockClusterService cluster = new RedlockClusterService();
-        cluster.setNodes(nodes);
+        cluster.setNodes(nodes != null ? nodes : RedisNodes.start(3).addresses());
         cluster.setTtl(4000);
         Main main = new Main();
         main.bind("cluster", cluster);
         main.configure().addRoutesBuilder(new Quickstart());
         main.start();
-        System.out.println("Start a second member with -Dnodes=" + nodes + " and press Enter here to fail over.");
+        Runtime.getRuntime().addShutdownHook(new Thread(main::stop));
+        System.out.println("Start a second member with -Dnodes=" + cluster.getNodes() + " and press Enter here.");
         if (System.in.read() >= 0) {
             main.stop();
         }
