@@ -21,6 +21,8 @@
     <!-- The version of the Camel modules that a profile cannot get in its own release. -->
     <camel.elsewhere>${camel.version}</camel.elsewhere>
     <compatibility.skip>true</compatibility.skip>
+    <!-- The optimizing compiler would take a core from tests that run side by side. -->
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
   </properties>

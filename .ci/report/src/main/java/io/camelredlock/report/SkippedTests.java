@@ -4,11 +4,11 @@ package io.camelredlock.report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.time.Instant;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -54,7 +54,10 @@ public final class SkippedTests {
 
     private static NodeList skipsIn(Path report) throws IOException {
         try {
-            return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile()).getElementsByTagName("skipped");
+            return DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .parse(report.toFile())
+                    .getElementsByTagName("skipped");
         } catch (ParserConfigurationException | SAXException unreadable) {
             throw new IOException("Cannot read " + report, unreadable);
         }
@@ -64,7 +67,9 @@ public final class SkippedTests {
     private static String reason(Element skip) {
         return (skip.getAttribute("message") + "\n" + skip.getTextContent())
                 .lines()
-                .map(line -> line.replaceFirst("^([\\w.]+Exception: )?(Assumption failed: |assumption was not met due to: )?", "").strip())
+                .map(line -> line.replaceFirst(
+                                "^([\\w.]+Exception: )*(Assumption failed: |assumption was not met due to: )?", "")
+                        .strip())
                 .filter(line -> !line.isEmpty())
                 .findFirst()
                 .orElse("no reason given");

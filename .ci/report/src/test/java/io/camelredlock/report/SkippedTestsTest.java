@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.report;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SkippedTestsTest {
@@ -23,7 +24,8 @@ class SkippedTestsTest {
                 </testsuite>
                 """);
 
-        assertThat(SkippedTests.list(project, Instant.EPOCH)).isEqualTo("Skipped tests:\n  needs twemproxy\n    2 in ProxyIT\n");
+        assertThat(SkippedTests.list(project, Instant.EPOCH))
+                .isEqualTo("Skipped tests:\n  needs twemproxy\n    2 in ProxyIT\n");
         assertThat(SkippedTests.list(project, Instant.now().plusSeconds(60))).isEqualTo("No test was skipped.\n");
     }
 }
