@@ -37,6 +37,11 @@ enum Mutant {
             "lease.mint()",
             "CompletableFuture.completedFuture(Optional.of(lease.state().fences()))",
             "TakeoverTest#theTokenIsMintedAfterTheWaitSoThatNobodyHasAHigherOne"),
+    WAIT_RETRIES_FOR_EVER(
+            "TakeoverWait",
+            "> trust.rule().waitNanos()",
+            "> Long.MAX_VALUE",
+            "StuckTakeoverTest#aWaitThatCannotMintStartsOver"),
     CLOCK_GUARD_OFF(
             "ClockSkewDetector",
             "if (!outOfSight && !steppedBack && spread() <= toleranceNanos) {",

@@ -100,7 +100,7 @@ final class Recovery {
     private String kept() {
         StringBuilder kept = new StringBuilder();
         for (ModelServer server : world.servers()) {
-            for (Resource resource : List.of(LockUser.LOCK, LockUser.OTHER_LOCK, Candidate.LEADERSHIP)) {
+            for (Resource resource : List.of(LockUser.LOCK, LockUser.OTHER_LOCK, SimulatedCandidate.LEADERSHIP)) {
                 server.timeLeft(resource)
                         .ifPresent(left -> kept.append(", " + server.name() + " keeps " + resource + " for " + left));
             }

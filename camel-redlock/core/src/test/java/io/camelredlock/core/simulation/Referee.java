@@ -106,7 +106,7 @@ public final class Referee {
     private final List<Term> terms = new ArrayList<>();
     private final List<Term> over = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
-    private final List<Candidate> candidates = new ArrayList<>();
+    private final List<SimulatedCandidate> candidates = new ArrayList<>();
     private final List<Removal> removals = new ArrayList<>();
     private final Map<Resource, Long> highest = new HashMap<>();
     private final boolean judgesTokens;
@@ -135,7 +135,7 @@ public final class Referee {
     }
 
     /** Sees by itself when it leads. */
-    public void watch(Candidate candidate) {
+    public void watch(SimulatedCandidate candidate) {
         candidates.add(candidate);
     }
 
@@ -187,7 +187,7 @@ public final class Referee {
                 over.add(terms.remove(i));
             }
         }
-        for (Candidate candidate : candidates) {
+        for (SimulatedCandidate candidate : candidates) {
             Claim led = candidate.newTerm();
             if (led != null) {
                 granted(led, candidate.clock(), candidate.memberId());

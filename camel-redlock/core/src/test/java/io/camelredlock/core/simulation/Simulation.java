@@ -136,10 +136,10 @@ final class Simulation {
 
     private void joinOthers() {
         for (int i = 0; i < 2 && world.extras().contains(Extra.ELECTION); i++) {
-            join(Candidate::new);
+            join(SimulatedCandidate::new);
         }
         if (world.extras().contains(Extra.OPERATOR)) {
-            join(client -> new Operator(client, List.of(LockUser.LOCK, Candidate.LEADERSHIP)));
+            join(client -> new Operator(client, List.of(LockUser.LOCK, SimulatedCandidate.LEADERSHIP)));
         }
     }
 

@@ -49,7 +49,7 @@ final class TakeoverWait {
         this.timeout = new Alarm(timers, caller.serial());
     }
 
-    /** Returns the new fencing tokens; empty if the keys were lost or the caller does not wait that long. */
+    /** Returns the new fencing tokens; empty if the keys were lost, no quorum mints, or the caller gives up. */
     CompletableFuture<Optional<List<Long>>> run(GrantedNodes grants) {
         if (grants.isTooLate() || caller.done().isDone()) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -92,10 +92,22 @@ final class TakeoverWait {
                     if (failure == null && minted.isPresent()) {
                         fences.complete(minted);
                     } else if (!fences.isDone()) {
-                        long pause = nodes.timeout().toNanos() / 4;
-                        next.set(pause + timers.jitter(pause), () -> mint(lease));
+                        retry(lease);
                     }
                 }));
+    }
+
+    /**
+     * A quorum may extend the keys although too few of its nodes can mint, for example because of wrong clocks. Retrying for ever would
+     * block the lock, whereas a new attempt can win other nodes.
+     */
+    private void retry(HeldLease lease) {
+        if (trust.passedTime().notAhead() - endNanos > trust.rule().waitNanos()) {
+            giveUp();
+        } else {
+            long pause = nodes.timeout().toNanos() / 4;
+            next.set(pause + timers.jitter(pause), () -> mint(lease));
+        }
     }
 
     private void giveUp() {

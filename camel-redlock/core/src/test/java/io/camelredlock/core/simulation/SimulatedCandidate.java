@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Takes part in an election, leaves it now and then, in order or not, and comes back. */
-final class Candidate implements SimulatedClient.Work, ElectionListener {
+final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener {
 
     static final Resource LEADERSHIP = Resource.leadership("boss");
 
@@ -32,7 +32,7 @@ final class Candidate implements SimulatedClient.Work, ElectionListener {
     private boolean last;
     private boolean hasLed;
 
-    Candidate(SimulatedClient process) {
+    SimulatedCandidate(SimulatedClient process) {
         this.process = process;
         this.random = process.world().random();
         this.election = process.redlock().election(LEADERSHIP.name(), this);
