@@ -61,12 +61,12 @@ record ClockRecheck(NodeGroup nodes, NodeTrust trust, Timers timers, Caller call
                 });
     }
 
-    /** A burst of load slows several replies in a row, but the rechecks must leave most of the validity. */
+    /** A burst of load slows several replies in a row, but the rechecks must not use up the validity. */
     private boolean isEnough(int rounds) {
         return rounds == MAX_ROUNDS
                 || rounds >= MIN_ROUNDS
                         && timers.nowNotAhead() - grants.start()
-                                > caller.request().ttl().toNanos() / 8;
+                                > caller.request().ttl().toNanos() / 3;
     }
 
     private static boolean isBlurred(@Nullable GrantTrust grant) {

@@ -25,7 +25,7 @@ final class RetryPlan {
     private static final long LEAST_JITTER = 4 * MILLI;
 
     /** A generous estimate of the time that it takes to notify one more waiter. */
-    private static final long NOTIFICATION = 40_000;
+    private static final long NOTIFICATION = 200_000;
 
     private final Quorum quorum;
     private final int size;
@@ -115,7 +115,7 @@ final class RetryPlan {
             return timers.jitter(window());
         }
         long slot = Math.min(fastestAttempt, LEAST_JITTER) + waiters * NOTIFICATION;
-        return timers.jitter(Math.min((waiters - 1) * slot, longestPause()));
+        return Math.min(timers.jitter((waiters - 1) * slot), longestPause());
     }
 
     private boolean hasHolder(Votes votes) {
