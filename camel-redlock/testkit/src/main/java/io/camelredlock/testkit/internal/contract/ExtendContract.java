@@ -76,7 +76,9 @@ public interface ExtendContract extends Contract {
 
     @Test
     default void aNodeThatLostTheKeyGetsItBackWhileAQuorumIsLeft() throws InterruptedException {
-        assumeThat(setting().answering().size()).isGreaterThan(setting().quorum());
+        assumeThat(setting().answering().size())
+                .withFailMessage("needs a node beyond the quorum")
+                .isGreaterThan(setting().quorum());
         Redlock redlock = setting().engine();
         Lease lease =
                 redlock.acquire(redlock.request("orders").autoExtend(true)).orElseThrow();

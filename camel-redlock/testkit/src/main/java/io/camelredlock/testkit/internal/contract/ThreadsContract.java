@@ -24,7 +24,7 @@ public interface ThreadsContract extends Contract {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
+    @EnabledForJreRange(min = JRE.JAVA_21, disabledReason = "needs virtual threads")
     default void l07_anyVirtualThreadMayExtendAndRelease() throws ReflectiveOperationException {
         passAround(
                 (ExecutorService) // not there when this is compiled for Java 17
