@@ -216,6 +216,10 @@ public final class ModelServer {
                 .map(own -> Duration.ofMillis(own.endMillis() - nowMillis()));
     }
 
+    public String lastHolder(Resource resource) {
+        return store.meta(resource).member();
+    }
+
     public boolean isHeld(Resource resource) {
         return store.own(resource, nowMillis()) != null;
     }

@@ -76,31 +76,6 @@ public final class Referee {
         }
     }
 
-    /** An operator's process removes whatever anybody holds of a resource, until this is run. */
-    private final class Removal implements Runnable {
-        private final Resource resource;
-        private final ClientClock clock;
-        private long overNanos = Long.MAX_VALUE;
-
-        Removal(Resource resource, ClientClock clock) {
-            this.resource = resource;
-            this.clock = clock;
-        }
-
-        @Override
-        public void run() {
-            overNanos = Math.min(overNanos, time.nanos());
-        }
-
-        /** Whether it may have hit the keys of a lease that is granted now, maybe after a takeover wait. */
-        boolean mayHit(Term term) {
-            if (clock.isKilled()) {
-                run();
-            }
-            return term.concerns(resource) && time.nanos() - overNanos <= waitNanos;
-        }
-    }
-
     private final VirtualTime time;
     private final Figures figures;
     private final List<Term> terms = new ArrayList<>();
@@ -145,9 +120,11 @@ public final class Referee {
      * hold beside the next one.
      */
     public Runnable removing(Resource resource, ClientClock clock) {
-        Removal removal = new Removal(resource, clock);
+        List<Term> held = terms.stream().filter(term -> term.concerns(resource)).toList();
+        Removal removal = new Removal(
+                time, resource, clock, held.stream().map(term -> term.member).toList());
         removals.add(removal);
-        terms.stream().filter(term -> term.concerns(resource)).forEach(term -> term.mayBeRemoved = true);
+        held.forEach(term -> term.mayBeRemoved = true);
         return removal;
     }
 
@@ -157,7 +134,8 @@ public final class Referee {
      */
     public void granted(Claim claim, ClientClock clock, String member) {
         Term term = new Term(claim, clock, member);
-        term.mayBeRemoved = removals.stream().anyMatch(removal -> removal.mayHit(term));
+        term.mayBeRemoved =
+                removals.stream().anyMatch(removal -> removal.mayHit(member, term.tokens.keySet(), waitNanos));
         if (!claim.isValid()) {
             over.add(term);
             return;
@@ -177,6 +155,9 @@ public final class Referee {
     }
 
     public void look() {
+        if (!witnesses.isEmpty()) {
+            removals.forEach(removal -> removal.observe(witnesses));
+        }
         for (int i = over.size() - 1; i >= 0; i--) {
             if (isSettled(over.get(i))) {
                 over.remove(i);
