@@ -54,7 +54,7 @@ final class Pairs {
     private void warmUp(ClientProcess client) {
         try (RedisNodes nodes = RedisNodes.start(3)) {
             client.connect(nodes.addresses());
-            for (int i = 0; i < scale.pick(1, 10); i++) {
+            for (int i = 0; i < scale.pick(1, 14); i++) {
                 client.race(MANY, LAP);
                 client.race(1, LAP.multipliedBy(2));
             }

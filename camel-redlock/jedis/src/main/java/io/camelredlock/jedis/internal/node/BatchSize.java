@@ -19,7 +19,6 @@ public final class BatchSize {
     private final int floor;
     private long quickestNanos = Long.MAX_VALUE;
     private int size = SMALLEST;
-    private double averageCommands;
 
     /** An answer that takes longer than {@code longestNanos} is of no use. */
     public BatchSize(long longestNanos) {
@@ -31,14 +30,9 @@ public final class BatchSize {
         return size;
     }
 
-    /** Under heavy traffic, a command that waits for the node's thread soon has company in its batch. */
-    boolean isTrafficLight() {
-        return averageCommands < 2;
-    }
-
     /** Records a finished batch. */
     public void answered(int commands, long tookNanos) {
-        averageCommands += (commands - averageCommands) / 8;
+
         quickestNanos = Math.min(quickestNanos, tookNanos);
         long work = tookNanos - quickestNanos;
         long allowed = Math.max(longestNanos / 4 - quickestNanos, longestNanos / 8);

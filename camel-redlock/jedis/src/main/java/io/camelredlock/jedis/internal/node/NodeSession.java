@@ -123,7 +123,7 @@ final class NodeSession {
     }
 
     private void sleep() {
-        queue.await(monitor.untilCheckNanos(), batchSize.isTrafficLight() ? idle : connection);
+        queue.await(monitor.untilCheckNanos(), idle);
         if (batch != null) {
             int timeout = parts.patience().readTimeoutMillis();
             connection.setSoTimeout(
