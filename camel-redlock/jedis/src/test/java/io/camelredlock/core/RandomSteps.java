@@ -40,7 +40,8 @@ final class RandomSteps {
     /** Does one thing to both, and compares what they say. */
     void next(String where) {
         switch (random.nextInt(24)) {
-            case 0, 1, 2 -> both.age(10_000L * (1 + random.nextInt(3)));
+            // The 10 ms keep a key that was cut to the longest ttl from expiring in the very millisecond of a command.
+            case 0, 1, 2 -> both.age(10_000L * (1 + random.nextInt(3)) + 10);
             case 3, 4 -> both.delete(resource());
             case 5 -> both.deleteAll(resource());
             case 6 -> both.takeBy("somebody else", resource(), ttl());
