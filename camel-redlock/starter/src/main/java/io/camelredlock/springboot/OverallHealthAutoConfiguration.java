@@ -9,6 +9,7 @@ import org.apache.camel.health.HealthCheckResultStrategy;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -16,9 +17,10 @@ import org.springframework.core.NativeDetector;
 
 /**
  * Keeps {@code /actuator/health} up while Redis is down. Many deployments use it as their liveness probe, and would restart all members at
- * once. The readiness probe still fails.
+ * once. It applies only where the readiness probe fails instead.
  */
-@AutoConfiguration
+@AutoConfiguration(after = RedlockHealthAutoConfiguration.class)
+@ConditionalOnBean(RedlockHealthAutoConfiguration.class)
 @ConditionalOnClass(HealthCheckResultStrategy.class)
 final class OverallHealthAutoConfiguration {
 

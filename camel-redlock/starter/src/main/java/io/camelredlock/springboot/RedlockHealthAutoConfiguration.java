@@ -4,7 +4,6 @@ package io.camelredlock.springboot;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.PropertySource;
 
 /**
@@ -22,6 +21,5 @@ import org.springframework.context.annotation.PropertySource;
             "management.health.readinessstate.enabled"
         },
         matchIfMissing = true)
-@Conditional(RedlockClusterServiceAutoConfiguration.OnNodes.class)
 @PropertySource("classpath:io/camelredlock/springboot/health.properties")
 final class RedlockHealthAutoConfiguration {}

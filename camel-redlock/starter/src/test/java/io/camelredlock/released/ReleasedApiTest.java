@@ -10,6 +10,7 @@ import io.camelredlock.core.Lease;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import org.springframework.core.io.ClassPathResource;
  * Programs written against the last release still compile and link. {@link ApiSignatures} printed the lists from the released jars; never
  * edit them. The test is in this module because only its class path has all five jars.
  */
+@Tag("after-camel-4.14") // two released classes implement an interface that Camel 4.14 lacks
 final class ReleasedApiTest {
 
     @ParameterizedTest

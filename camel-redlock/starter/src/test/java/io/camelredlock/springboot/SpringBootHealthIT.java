@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
@@ -22,9 +23,13 @@ import org.apache.camel.health.HealthCheckResultBuilder;
 import org.apache.camel.impl.health.AbstractHealthCheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** The probes of an application that does not configure them. */
@@ -85,6 +90,37 @@ final class SpringBootHealthIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(classes = {OwnService.class, ComponentOnly.class})
+    void everyEngineFailsOnlyReadiness(Class<?> source, RedisNodes nodes) {
+        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(source)
+                .properties("server.port=0", "server.address=127.0.0.1")
+                .properties(
+                        "camel.component.redlock.ttl=1s",
+                        (source == OwnService.class ? "own" : "camel.component.redlock") + ".nodes="
+                                + nodes.addresses())
+                .run()) {
+            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
+
+            nodes.forEach(RedisNode::kill);
+
+            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 503);
+            assertThat(status(application, "")).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void withoutProbesTheOverallHealthFails(RedisNodes nodes) {
+        try (ConfigurableApplicationContext application =
+                start(nodes, "management.endpoint.health.probes.enabled=false")) {
+            await().atMost(PATIENCE).until(() -> status(application, "") == 200);
+
+            nodes.forEach(RedisNode::kill);
+
+            await().atMost(PATIENCE).until(() -> status(application, "") == 503);
+        }
+    }
+
     private static ConfigurableApplicationContext start(RedisNodes nodes, String... properties) {
         return new SpringApplicationBuilder(Application.class)
                 .properties(properties)
@@ -110,6 +146,27 @@ final class SpringBootHealthIT {
             throw new UncheckedIOException(failure);
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class OwnService {
+
+        @Bean
+        RedlockClusterService cluster(@Value("${own.nodes}") String nodes) {
+            RedlockClusterService cluster = new RedlockClusterService();
+            cluster.setNodes(nodes);
+            cluster.setTtl(1000);
+            return cluster;
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class ComponentOnly extends RouteBuilder {
+
+        @Override
+        public void configure() {
+            from("timer:orders?repeatCount=1").to("redlock:orders");
         }
     }
 
