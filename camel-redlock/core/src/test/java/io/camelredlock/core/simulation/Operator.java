@@ -29,7 +29,9 @@ final class Operator implements SimulatedClient.Work {
         }
         Resource resource = resources.get(process.world().random().nextInt(resources.size()));
         process.world().figures().count(Figures.Figure.FORCED_RELEASE);
-        Runnable over = process.world().referee().removing(resource, process.clock());
+        Runnable over = process.world()
+                .referee()
+                .removing(resource, process.clock(), process.world().servers());
         process.ask("a forced release", Duration.ZERO, () -> process.redlock().forceReleaseAsync(resource))
                 .whenComplete((removed, failure) -> {
                     over.run();

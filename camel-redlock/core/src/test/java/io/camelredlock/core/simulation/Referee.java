@@ -119,10 +119,10 @@ public final class Referee {
      * meanwhile may lose it. In classic, where nobody waits, a removed holder does not know yet that it holds no more, so it may
      * hold beside the next one.
      */
-    public Runnable removing(Resource resource, ClientClock clock) {
+    public Runnable removing(Resource resource, ClientClock clock, List<ModelServer> servers) {
         List<Term> held = terms.stream().filter(term -> term.concerns(resource)).toList();
         Removal removal = new Removal(
-                time, resource, clock, held.stream().map(term -> term.member).toList());
+                time, resource, clock, held.stream().map(term -> term.member).toList(), servers);
         removals.add(removal);
         held.forEach(term -> term.mayBeRemoved = true);
         return removal;
@@ -155,9 +155,7 @@ public final class Referee {
     }
 
     public void look() {
-        if (!witnesses.isEmpty()) {
-            removals.forEach(removal -> removal.observe(witnesses));
-        }
+        removals.forEach(Removal::observe);
         for (int i = over.size() - 1; i >= 0; i--) {
             if (isSettled(over.get(i))) {
                 over.remove(i);

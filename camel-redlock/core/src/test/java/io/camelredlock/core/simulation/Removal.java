@@ -14,7 +14,11 @@ import java.util.Set;
 /** One forced release by an operator, and the leases that it may have hit. Running it marks the end of the operator's call. */
 final class Removal implements Runnable {
 
+    /** An attempt can wait this many longest holds: its own, the lag of an address, and retries to mint. */
+    private static final int LONGEST_ATTEMPT = 5;
+
     private final VirtualTime time;
+    private final List<ModelServer> servers;
     private final Resource resource;
     private final ClientClock clock;
     /** The members that had keys during the call, and until when those keys would have lasted. */
@@ -24,7 +28,8 @@ final class Removal implements Runnable {
     private long overNanos = Long.MAX_VALUE;
 
     /** The keys of {@code holders} belong to leases that the referee already knows. */
-    Removal(VirtualTime time, Resource resource, ClientClock clock, List<String> holders) {
+    Removal(VirtualTime time, Resource resource, ClientClock clock, List<String> holders, List<ModelServer> servers) {
+        this.servers = servers;
         this.time = time;
         this.resource = resource;
         this.clock = clock;
@@ -37,7 +42,7 @@ final class Removal implements Runnable {
     }
 
     /** Notes attempts in flight: the operator may remove their first grants before their last one arrives. */
-    void observe(List<ModelServer> servers) {
+    void observe() {
         if (overNanos == Long.MAX_VALUE && !clock.isKilled()) {
             for (ModelServer server : servers) {
                 server.timeLeft(resource)
@@ -55,7 +60,8 @@ final class Removal implements Runnable {
         if (!resources.contains(resource)) {
             return false;
         }
-        boolean wasInFlight = time.nanos() < keyEnds.getOrDefault(member, 0L) && holders.add(member);
+        boolean wasInFlight = time.nanos() - LONGEST_ATTEMPT * waitNanos < keyEnds.getOrDefault(member, Long.MIN_VALUE)
+                && holders.add(member);
         return wasInFlight || time.nanos() - overNanos <= waitNanos;
     }
 }
