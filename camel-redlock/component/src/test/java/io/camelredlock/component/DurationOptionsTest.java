@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static io.camelredlock.component.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,10 +122,10 @@ final class DurationOptionsTest {
 
     @Test
     void optionsOfTheComponentMayBeWrittenInAnyCase() throws Exception {
-        main.addInitialProperty("camel.component.redlock.NODES", "localhost:1");
+        main.addInitialProperty("camel.component.redlock.NODES", dead(1));
         main.start();
 
-        assertThat(component().getConfiguration().getNodes()).isEqualTo("localhost:1");
+        assertThat(component().getConfiguration().getNodes()).isEqualTo(dead(1));
     }
 
     @Test
@@ -144,7 +145,7 @@ final class DurationOptionsTest {
     @Test
     void optionsBesideAConfigurationHold() throws Exception {
         RedlockConfiguration shared = new RedlockConfiguration();
-        shared.setNodes("localhost:1");
+        shared.setNodes(dead(1));
         shared.setTtl(20_000);
         main.bind("shared", shared);
         main.addInitialProperty("camel.component.redlock.client-name", "orders");
@@ -153,7 +154,7 @@ final class DurationOptionsTest {
         main.start();
 
         RedlockConfiguration used = component().getConfiguration();
-        assertThat(used.getNodes()).isEqualTo("localhost:1");
+        assertThat(used.getNodes()).isEqualTo(dead(1));
         assertThat(used.getTtl()).isEqualTo(5_000);
         assertThat(used.getClientName()).isEqualTo("orders");
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static io.camelredlock.component.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ final class OptionsTest {
     void endpointOptionsAreReadBack(String dsl) throws Exception {
         try (DefaultCamelContext context = new DefaultCamelContext()) {
             RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
-            component.getConfiguration().setNodes("localhost:1");
+            component.getConfiguration().setNodes(dead(1));
             addRoute(dsl, context);
             context.start();
 

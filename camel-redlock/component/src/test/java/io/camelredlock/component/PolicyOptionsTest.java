@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static io.camelredlock.component.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ final class PolicyOptionsTest {
                             Map.of("kind", "order", "language", "simple", "component", "redlock", "separator", ";")));
             context.getComponent("redlock", RedlockComponent.class)
                     .getConfiguration()
-                    .setNodes("localhost:1");
+                    .setNodes(dead(1));
             context.addRoutes(new RouteBuilder() {
                 @Override
                 public void configure() {

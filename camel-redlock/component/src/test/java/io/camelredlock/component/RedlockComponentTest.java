@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static io.camelredlock.component.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.EngineOptions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("camel-versions")
 final class RedlockComponentTest {
 
-    private static final String NOBODY = "localhost:1";
+    private static final String NOBODY = dead(1);
 
     private final DefaultCamelContext context = new DefaultCamelContext();
     private final RedlockClusterService service = new RedlockClusterService();
@@ -81,7 +83,7 @@ final class RedlockComponentTest {
     @Test
     void ofSeveralClusterServicesOneMustBeChosen() throws Exception {
         RedlockClusterService second = new RedlockClusterService();
-        second.setNodes("localhost:2");
+        second.setNodes(dead(2));
         context.addService(service);
         context.addService(second);
         context.start();
@@ -109,11 +111,11 @@ final class RedlockComponentTest {
     @Test
     void nodesOfItsOwnBesideThoseOfAClusterServiceAreRefused() throws Exception {
         context.addService(service);
-        component.getConfiguration().setNodes("localhost:2");
+        component.getConfiguration().setNodes(dead(2));
         context.start();
 
         assertThatThrownBy(component.engine()::get)
-                .hasMessageContaining("localhost:2")
+                .hasMessageContaining(dead(2))
                 .hasMessageContaining(NOBODY);
         component.getConfiguration().setNodes(NOBODY);
 
@@ -122,9 +124,9 @@ final class RedlockComponentTest {
 
     @Test
     void theSameNodesInAnotherSpellingAndOrderAreNoContradiction() throws Exception {
-        service.setNodes("localhost:1,localhost:2");
+        service.setNodes(dead(1, 2));
         context.addService(service);
-        component.getConfiguration().setNodes("redis://localhost:2, LOCALHOST:1");
+        component.getConfiguration().setNodes("redis://" + dead(2) + ", " + dead(1).toUpperCase(Locale.ROOT));
         context.start();
 
         assertThat(component.engine().get()).isSameAs(service.views().member().engine());

@@ -49,7 +49,7 @@ final class RedlockClusterServiceAutoConfiguration {
         Map<String, String> options =
                 SpringOptions.read(environment, RedlockClusterProperties.PREFIX, RedlockClusterService.class);
         options.remove("nodes", "");
-        if (!options.containsKey("nodes")) {
+        if (!options.containsKey("nodes") && SpringDataRedis.isAskedFor(environment)) {
             SpringDataRedis.of(environment).applyTo(service, beans.getBeanProvider(SslBundles.class));
         }
         service.setAttributes(properties.attributes());

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.support.jsse.SSLContextParameters;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -22,6 +26,10 @@ final class RedlockComponentAutoConfigurationTest {
             .withConfiguration(
                     AutoConfigurations.of(RedlockComponentAutoConfiguration.class, CamelAutoConfiguration.class));
 
+    /** A port on which nothing listens. */
+    @AutoClose
+    private final Socket reserved = new Socket();
+
     @Test
     void nodesMayBeAList() {
         application
@@ -34,9 +42,10 @@ final class RedlockComponentAutoConfigurationTest {
     }
 
     @Test
-    void beansAreNamed() {
+    void beansAreNamed() throws IOException {
+        reserved.bind(new InetSocketAddress("127.0.0.1", 0));
         RedlockClusterService service = new RedlockClusterService();
-        service.setNodes("localhost:1");
+        service.setNodes("127.0.0.1:" + reserved.getLocalPort());
         SSLContextParameters tls = new SSLContextParameters();
         application
                 .withBean("mine", RedlockClusterService.class, () -> service)

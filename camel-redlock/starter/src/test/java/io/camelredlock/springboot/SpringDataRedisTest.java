@@ -30,6 +30,15 @@ final class SpringDataRedisTest {
     }
 
     @Test
+    void emptyNodesDoNotFallBackOnTheCache() {
+        application
+                .withPropertyValues("spring.data.redis.host=cache", "camel.cluster.redlock.nodes=")
+                .run(context -> assertThat(
+                                context.getBean(RedlockClusterService.class).getNodes())
+                        .isNull());
+    }
+
+    @Test
     void anEnabledServiceUsesTheServer() {
         application
                 .withPropertyValues(

@@ -151,9 +151,14 @@ public final class NamespaceElection {
     }
 
     public void setDisabled(boolean disabled) {
-        this.disabled = disabled;
-        resigning = false;
-        followContext();
+        viewLock.lock();
+        try {
+            this.disabled = disabled;
+            resigning = false;
+            followContext();
+        } finally {
+            viewLock.unlock();
+        }
     }
 
     /** Releases the leadership once the work has drained, and competes again after the pause. */

@@ -32,6 +32,9 @@ public class OptionConfigurer extends PropertyConfigurerSupport
     @Override
     public boolean configure(
             @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
+        if (context != null) {
+            SensitiveOptions.mask(context, name);
+        }
         Class<?> type = getOptionType(name, ignoreCase);
         Object converted = value;
         if (type != null

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.routes;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import io.camelredlock.component.internal.engine.OptionValues;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -50,6 +51,13 @@ final class ServiceProperties {
         if (options.isEmpty() || !isEnabled(enabled)) {
             return Optional.empty();
         }
+        // Binding would fail on a placeholder that only the profile with the nodes defines.
+        RedlockClusterServiceConfigurer known = new RedlockClusterServiceConfigurer();
+        if (!options.containsKey("nodes")
+                && options.keySet().stream().allMatch(name -> known.getOptionType(name, true) != null)) {
+            LOG.warn("No cluster service created: {}nodes is missing, although {} are set", PREFIX, options.keySet());
+            return Optional.empty();
+        }
         RedlockClusterService service = new RedlockClusterService();
         service.setAttributes(attributes);
         PropertyBindingSupport.build()
@@ -57,11 +65,7 @@ final class ServiceProperties {
                 .withIgnoreCase(true)
                 .withRemoveParameters(false)
                 .bind(context, service, options);
-        if (service.getNodes() == null) {
-            LOG.warn("No cluster service created: {}nodes is missing, although {} are set", PREFIX, options.keySet());
-            return Optional.empty();
-        }
-        return Optional.of(service);
+        return Optional.of(service).filter(bound -> bound.getNodes() != null);
     }
 
     /** Camel can look up Spring's properties but cannot list them. */

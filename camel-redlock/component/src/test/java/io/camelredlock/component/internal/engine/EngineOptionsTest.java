@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import static io.camelredlock.component.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
@@ -88,7 +89,7 @@ final class EngineOptionsTest {
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("badInput")
     void badInputIsRefusedBeforeAnythingIsSent(String option, String rule, Consumer<RedlockClusterService> setting) {
-        service.setNodes("localhost:1");
+        service.setNodes(dead(1));
         setting.accept(service);
 
         assertThatThrownBy(() -> context.addService(service))
@@ -99,7 +100,7 @@ final class EngineOptionsTest {
 
     @Test
     void passwordsAreInNoMessage() {
-        service.setNodes("localhost:1");
+        service.setNodes(dead(1));
         service.setPassword("very-secret");
         service.setTtl(1);
 
@@ -110,7 +111,7 @@ final class EngineOptionsTest {
 
     @Test
     void whatIsNotSetIsTheEnginesDefault() throws Exception {
-        service.setNodes("localhost:1");
+        service.setNodes(dead(1));
         service.setMemberId("me");
 
         RedlockOptions options = options().rules();

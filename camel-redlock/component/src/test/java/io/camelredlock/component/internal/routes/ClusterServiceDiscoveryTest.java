@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.routes;
 
+import static io.camelredlock.component.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.main.Main;
+import org.apache.camel.main.MainHelper;
 import org.apache.camel.support.jsse.SSLContextParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -45,12 +47,11 @@ final class ClusterServiceDiscoveryTest {
 
     @Test
     void propertiesAloneMakeAClusterService() throws Exception {
-        RedlockClusterService service = serviceOf(started(Map.of(
-                "camel.cluster.redlock.nodes", "localhost:1,localhost:2,localhost:3",
-                "camel.cluster.redlock.ttl", "5s")));
+        RedlockClusterService service = serviceOf(
+                started(Map.of("camel.cluster.redlock.nodes", dead(1, 2, 3), "camel.cluster.redlock.ttl", "5s")));
 
         assertThat(service.isStarted()).isTrue();
-        assertThat(service.getNodes()).isEqualTo("localhost:1,localhost:2,localhost:3");
+        assertThat(service.getNodes()).isEqualTo(dead(1, 2, 3));
         assertThat(service.getTtl()).isEqualTo(5_000);
     }
 
@@ -59,7 +60,7 @@ final class ClusterServiceDiscoveryTest {
         SSLContextParameters tls = new SSLContextParameters();
         main.bind("tls", tls);
         RedlockClusterService service = serviceOf(started(Map.ofEntries(
-                Map.entry("camel.cluster.redlock.nodes", "localhost:1"),
+                Map.entry("camel.cluster.redlock.nodes", dead(1)),
                 Map.entry("camel.cluster.redlock.id", "mine"),
                 Map.entry("camel.cluster.redlock.address-lag", "1h30m"),
                 Map.entry("camel.cluster.redlock.order", "7"),
@@ -97,11 +98,11 @@ final class ClusterServiceDiscoveryTest {
     @Test
     void aSystemPropertyIsEnoughAndComesBeforeAFile() throws Exception {
         System.setProperty("camel.cluster.redlock.node-timeout", "200");
-        System.setProperty("camel.cluster.redlock.nodes", "localhost:4");
+        System.setProperty("camel.cluster.redlock.nodes", dead(4));
         try {
-            RedlockClusterService service = serviceOf(started(Map.of("camel.cluster.redlock.nodes", "localhost:1")));
+            RedlockClusterService service = serviceOf(started(Map.of("camel.cluster.redlock.nodes", dead(1))));
 
-            assertThat(service.getNodes()).isEqualTo("localhost:4");
+            assertThat(service.getNodes()).isEqualTo(dead(4));
             assertThat(service.getNodeTimeout()).isEqualTo(200);
         } finally {
             System.clearProperty("camel.cluster.redlock.nodes");
@@ -114,7 +115,7 @@ final class ClusterServiceDiscoveryTest {
     void environmentVariablesComeBetweenFilesAndSystemProperties() throws Exception {
         CamelContext context = started(Map.of("camel.cluster.redlock.ttl", "5s"));
         Map<String, String> environment = Map.of(
-                "CAMEL_CLUSTER_REDLOCK_NODES", "localhost:1",
+                "CAMEL_CLUSTER_REDLOCK_NODES", dead(1),
                 "CAMEL_CLUSTER_REDLOCK_TTL", "6s",
                 "CAMEL_CLUSTER_REDLOCK_NODE_TIMEOUT", "100");
         Properties system = new Properties();
@@ -123,16 +124,15 @@ final class ClusterServiceDiscoveryTest {
         RedlockClusterService service =
                 new ServiceProperties(context, environment, system).service().orElseThrow();
 
-        assertThat(service.getNodes()).isEqualTo("localhost:1");
+        assertThat(service.getNodes()).isEqualTo(dead(1));
         assertThat(service.getTtl()).isEqualTo(6_000);
         assertThat(service.getNodeTimeout()).isEqualTo(200);
     }
 
     @Test
     void attributesMayComeFromTheEnvironment() throws Exception {
-        Map<String, String> environment = Map.of(
-                "CAMEL_CLUSTER_REDLOCK_NODES", "localhost:1",
-                "CAMEL_CLUSTER_REDLOCK_ATTRIBUTES_DATA_CENTER", "north");
+        Map<String, String> environment =
+                Map.of("CAMEL_CLUSTER_REDLOCK_NODES", dead(1), "CAMEL_CLUSTER_REDLOCK_ATTRIBUTES_DATA_CENTER", "north");
 
         RedlockClusterService service = new ServiceProperties(started(Map.of()), environment, new Properties())
                 .service()
@@ -145,9 +145,9 @@ final class ClusterServiceDiscoveryTest {
     @Tag("before-camel-4.22")
     void aBeanOfTheRegistryWinsAndIsAddedOnce() throws Exception {
         RedlockClusterService bean = new RedlockClusterService();
-        bean.setNodes("localhost:1");
+        bean.setNodes(dead(1));
         main.bind("cluster", bean);
-        CamelContext context = started(Map.of("camel.cluster.redlock.nodes", "localhost:2"));
+        CamelContext context = started(Map.of("camel.cluster.redlock.nodes", dead(2)));
 
         assertThat(context.hasServices(RedlockClusterService.class)).containsExactly(bean);
     }
@@ -155,17 +155,20 @@ final class ClusterServiceDiscoveryTest {
     @Test
     void aBeanDescribedByPropertiesBecomesAService() throws Exception {
         CamelContext context = started(Map.of(
-                "camel.beans.cluster", "#class:io.camelredlock.component.RedlockClusterService",
-                "camel.beans.cluster.nodes", "localhost:1"));
+                "camel.beans.cluster",
+                "#class:io.camelredlock.component.RedlockClusterService",
+                "camel.beans.cluster.nodes",
+                dead(1)));
 
-        assertThat(serviceOf(context).getNodes()).isEqualTo("localhost:1");
+        assertThat(serviceOf(context).getNodes()).isEqualTo(dead(1));
     }
 
     static Stream<Map<String, String>> nothingUseful() {
         return Stream.of(
                 Map.of(),
                 Map.of("camel.cluster.redlock.ttl", "5s"),
-                Map.of("camel.cluster.redlock.nodes", "localhost:1", "camel.cluster.redlock.enabled", "false"));
+                Map.of("camel.cluster.redlock.password", "{{undefined}}"),
+                Map.of("camel.cluster.redlock.nodes", dead(1), "camel.cluster.redlock.enabled", "false"));
     }
 
     @ParameterizedTest
@@ -178,56 +181,67 @@ final class ClusterServiceDiscoveryTest {
     @Test
     @Tag("before-camel-4.22")
     void anUnreadableSwitchStopsTheApplication() {
-        assertThatThrownBy(() -> started(Map.of(
-                        "camel.cluster.redlock.nodes", "localhost:1", "camel.cluster.redlock.enabled", "\"true\"")))
+        assertThatThrownBy(() -> started(
+                        Map.of("camel.cluster.redlock.nodes", dead(1), "camel.cluster.redlock.enabled", "\"true\"")))
                 .hasStackTraceContaining("enabled \"true\" must be true or false");
     }
 
     @Test
     void aMisspelledOptionStopsTheApplicationAndIsNamed() {
-        assertThatThrownBy(() -> started(
-                        Map.of("camel.cluster.redlock.nodes", "localhost:1", "camel.cluster.redlock.tttl", "5s")))
+        assertThatThrownBy(() ->
+                        started(Map.of("camel.cluster.redlock.nodes", dead(1), "camel.cluster.redlock.tttl", "5s")))
                 .hasStackTraceContaining("tttl");
     }
 
     @Test
     void aMisspelledListOfNodesStopsTheApplicationAndIsNamed() {
-        assertThatThrownBy(() -> started(Map.of("camel.cluster.redlock.node", "localhost:1")))
-                .hasStackTraceContaining("node=localhost:1");
+        assertThatThrownBy(() -> started(Map.of("camel.cluster.redlock.node", dead(1))))
+                .hasStackTraceContaining("node=" + dead(1));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"5S", "5 s", "PT5S"})
     void durationsAndNamesAreReadAsPeopleWriteThem(String ttl) throws Exception {
-        RedlockClusterService service = serviceOf(
-                started(Map.of("camel.cluster.redlock.NODES", "localhost:1", "camel.cluster.redlock.ttl", ttl)));
+        RedlockClusterService service =
+                serviceOf(started(Map.of("camel.cluster.redlock.NODES", dead(1), "camel.cluster.redlock.ttl", ttl)));
 
-        assertThat(service.getNodes()).isEqualTo("localhost:1");
+        assertThat(service.getNodes()).isEqualTo(dead(1));
         assertThat(service.getTtl()).isEqualTo(5_000);
     }
 
     @Test
     void optionsOfABeanMayBeWrittenInAnyCase() throws Exception {
         CamelContext context = started(Map.of(
-                "camel.beans.cluster", "#class:io.camelredlock.component.RedlockClusterService",
-                "camel.beans.cluster.NODES", "localhost:1"));
+                "camel.beans.cluster",
+                "#class:io.camelredlock.component.RedlockClusterService",
+                "camel.beans.cluster.NODES",
+                dead(1)));
 
-        assertThat(serviceOf(context).getNodes()).isEqualTo("localhost:1");
+        assertThat(serviceOf(context).getNodes()).isEqualTo(dead(1));
     }
 
     @Test
     void aDurationThatNobodyCanReadStopsTheApplicationAndIsNamed() {
-        assertThatThrownBy(() -> started(Map.of(
-                        "camel.cluster.redlock.nodes", "localhost:1", "camel.cluster.redlock.node-timeout", "fast")))
+        assertThatThrownBy(() -> started(
+                        Map.of("camel.cluster.redlock.nodes", dead(1), "camel.cluster.redlock.node-timeout", "fast")))
                 .hasStackTraceContaining("nodeTimeout: 'fast' is not a duration")
                 .hasStackTraceContaining("PT5S");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"camel.cluster.redlock.", "camel.component.redlock."})
+    void theStartupSummaryMasksTheSentinelPassword(String prefix) throws Exception {
+        String key = prefix + "sentinel-password";
+        CamelContext context =
+                started(Map.of(prefix + "nodes", "redis-sentinel://" + dead(1) + "#main", key, "secret"));
+
+        assertThat(MainHelper.containsSensitive(context, key, "secret")).isTrue();
     }
 
     @Test
     void aWrongValueStopsTheApplicationWithTheRule() {
         assertThatThrownBy(() -> started(Map.of(
-                        "camel.cluster.redlock.nodes", "localhost:1,localhost:1",
-                        "camel.cluster.redlock.password", "very-secret")))
+                        "camel.cluster.redlock.nodes", dead(1, 1), "camel.cluster.redlock.password", "very-secret")))
                 .hasStackTraceContaining("each server votes once")
                 .satisfies(refusal -> assertThat(refusal.toString()).doesNotContain("very-secret"));
     }
