@@ -17,7 +17,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} misses votes of Redis nodes"
-          description: There is still a quorum, but fewer nodes may fail than were meant to.
+          description: The member still has a quorum, but tolerates fewer node failures.
       - alert: RedlockNobodyLeads
         expr: sum by (service, namespace) (redlock_leader) == 0
         for: 1m
@@ -49,7 +49,7 @@ groups:
           severity: warning
         annotations:
           summary: "Leases were lost: {{ $labels.reason }}"
-          description: Work may have gone on without its lease. Check that what it touches checks the fencing token.
+          description: Work may have continued without its lease. Make sure that the systems it writes to check the fencing token.
       - alert: RedlockExtensionsFail
         expr: sum by (instance, service) (rate(redlock_rounds_seconds_count{verb="extend", result="no_quorum"}[5m])) > 0
         for: 2m
@@ -57,7 +57,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} cannot extend its leases at the first try"
-          description: They are tried again until their deadline, which comes if this goes on.
+          description: The engine retries each extension, and loses the lease if none succeeds before the deadline.
       - alert: RedlockVotesSlow
         expr: >-
           sum by (instance, node) (rate(redlock_votes_seconds_sum{outcome="granted"}[5m]))

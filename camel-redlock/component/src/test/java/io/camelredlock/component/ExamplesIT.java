@@ -98,7 +98,6 @@ final class ExamplesIT {
         CamelContext context = new DefaultCamelContext();
         String nodes = redis.addresses();
         Processor work = journal.step("works");
-        // tag::java[]
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes); // "r1:6379,r2:6379,r3:6379"
         context.addService(cluster);
@@ -111,7 +110,6 @@ final class ExamplesIT {
             }
         });
         context.start();
-        // end::java[]
         try {
             await().atMost(SOON).until(() -> journal.has("works"));
         } finally {
@@ -122,7 +120,6 @@ final class ExamplesIT {
     @Test
     void anEventNotifierHearsOfALeadership(RedisNodes redis) throws Exception {
         CamelContext context = new DefaultCamelContext();
-        // tag::events[]
         context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {
             @Override
             public void notify(CamelEvent event) {
@@ -131,7 +128,6 @@ final class ExamplesIT {
                 }
             }
         });
-        // end::events[]
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(redis.addresses());
         context.addService(cluster);

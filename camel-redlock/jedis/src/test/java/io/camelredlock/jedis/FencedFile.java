@@ -20,7 +20,6 @@ final class FencedFile {
         this.file = file;
     }
 
-    // tag::file[]
     synchronized void write(String text, long fencingToken) throws IOException {
         Path guard = file.resolveSibling(file.getFileName() + ".lock"); // the file itself is replaced below
         try (FileChannel channel = FileChannel.open(guard, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -43,7 +42,6 @@ final class FencedFile {
     private long lastToken() throws IOException {
         return Files.exists(file) ? Long.parseLong(Files.readAllLines(file).get(0)) : 0;
     }
-    // end::file[]
 
     String read() throws IOException {
         return Files.readAllLines(file).get(1);

@@ -12,10 +12,8 @@ import java.sql.Statement;
 /** How a row of a database checks fencing tokens. An example for the manual. */
 final class FencedRow implements AutoCloseable {
 
-    // tag::table[]
     private static final String TABLE =
             "CREATE TABLE IF NOT EXISTS report (name VARCHAR PRIMARY KEY, text VARCHAR, fence BIGINT)";
-    // end::table[]
 
     private final Connection connection;
 
@@ -28,7 +26,6 @@ final class FencedRow implements AutoCloseable {
         }
     }
 
-    // tag::row[]
     void write(String text, long fencingToken) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(
                 "UPDATE report SET text = ?, fence = ? WHERE name = 'daily' AND fence <= ?")) {
@@ -40,7 +37,6 @@ final class FencedRow implements AutoCloseable {
             }
         }
     }
-    // end::row[]
 
     String read() throws SQLException {
         try (Statement statement = connection.createStatement();

@@ -130,6 +130,21 @@ final class MixedTtlIT {
         assertThat(redis.get(CONFIG)).contains("test|1|5000|0.05");
     }
 
+    @Test
+    void aShorterTtlDoesNotLockOutAnIdleMemberWithItsOwnMaxTtl() {
+        RedisNode redis = nodes.get(0);
+        Redlock fixed = engines.connected(redis.address(), ttl(20).maxTtl(Duration.ofSeconds(20)));
+        Engines.hold(fixed, "first").abandon();
+        Engines.await().until(() -> redis.pttl("redlock-node:clients") > 0);
+        Redlock quick = engines.connected(redis.address(), ttl(5));
+
+        redis.command("PEXPIRE", CONFIG, "4000");
+        Engines.hold(quick, "second");
+
+        assertThat(redis.pttl(CONFIG)).isGreaterThan(5_000);
+        assertThat(Engines.hold(fixed, "third").isValid()).isTrue();
+    }
+
     private void assertRefused(RedlockOptionsBuilder options, String words) {
         Redlock refused = engines.connect(Engines.at(nodes.addresses()), options);
         Engines.await()

@@ -3,17 +3,12 @@ package io.camelredlock.springboot;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterServiceConfigurer;
-import java.util.List;
 import java.util.Map;
-import org.apache.camel.CamelContext;
-import org.apache.camel.RuntimeCamelException;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.spring.boot.cluster.ClusteredRouteControllerAutoConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -60,26 +55,6 @@ final class RedlockClusterServiceAutoConfiguration {
             configurer.configure(null, service, name, value, false);
         });
         return service;
-    }
-
-    /**
-     * Camel overlooks the service if creating that bean is what makes Spring create the Camel context. Camel 4.18 makes
-     * this unnecessary, because it loads {@code RedlockContextPlugin}.
-     */
-    @Bean
-    SmartInitializingSingleton redlockClusterServiceRegistration(
-            ObjectProvider<CamelContext> contexts, List<RedlockClusterService> services) {
-        return () -> contexts.ifUnique(context -> services.forEach(service -> add(service, context)));
-    }
-
-    private static void add(RedlockClusterService service, CamelContext context) {
-        try {
-            if (!context.hasService(service)) {
-                context.addService(service);
-            }
-        } catch (Exception failed) {
-            throw RuntimeCamelException.wrapRuntimeException(failed);
-        }
     }
 
     /** Looks up the value of an option that takes a bean: {@code name}, {@code #name} or {@code #bean:name}. */

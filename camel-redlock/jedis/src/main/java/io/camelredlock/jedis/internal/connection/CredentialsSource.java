@@ -76,8 +76,8 @@ public final class CredentialsSource {
         nextCall = new CountDownLatch(1);
         try {
             ask(Objects.requireNonNull(provider));
-        } catch (RuntimeException | LinkageError failure) {
-            // The message of a foreign exception may contain a secret.
+        } catch (Exception | Error failure) {
+            // Polling goes on. The log omits the message, which may contain a secret.
             trouble.failing("it threw " + failure.getClass().getName(), ticker.nanosNotAhead());
         } finally {
             call.countDown();

@@ -91,7 +91,7 @@ public final class PeerSettings {
         connection.flush();
         Object reply = connection.read();
         List<String> all = ScriptReply.of(reply).rest().lines().toList();
-        fingerprints.allowRaise(!all.isEmpty() && all.stream().noneMatch(note -> note.startsWith(TAKEOVER)));
+        fingerprints.allowReplacing(!all.isEmpty() && all.stream().noneMatch(note -> note.startsWith(TAKEOVER)));
         List<String> others = all.stream()
                 .map(note -> note.replace(MIXED, ""))
                 .distinct()

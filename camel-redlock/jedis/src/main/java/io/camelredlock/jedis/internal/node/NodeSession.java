@@ -115,7 +115,7 @@ final class NodeSession {
         } else if (monitor.isVoting() && parts.grants().isDue(now)) {
             finish(begin(parts.grants().trial(now)));
             parts.grants().tried(timer.lastReplyNanos());
-        } else if (isIdle && monitor.isVoting() && parts.peers().isDue(now)) {
+        } else if (monitor.isVoting() && parts.peers().isDue(now)) {
             comparePeers();
         } else if (isIdle) {
             sleep();

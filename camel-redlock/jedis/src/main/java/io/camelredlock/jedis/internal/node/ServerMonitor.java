@@ -156,7 +156,7 @@ final class ServerMonitor {
         }
         if (parts.queue().state() != NodeState.VOTING) {
             parts.handshake().loadScripts(connection);
-            parts.queue().owed().deliver(checkedNanos, calls -> newBatch(calls).run(connection));
+            deliverPendingReleases();
             if (parts.settings().wantsEvidence()) {
                 isSuspect = !collectEvidence().mayVote();
                 timer.stop();
@@ -165,7 +165,12 @@ final class ServerMonitor {
             data.blindSpot().ifPresent(parts.trouble()::mentionOnce);
             parts.queue().become(NodeState.VOTING);
         }
+        deliverPendingReleases(); // More may have come while the node was still being checked.
         announce();
+    }
+
+    private void deliverPendingReleases() {
+        parts.queue().owed().deliver(checkedNanos, calls -> newBatch(calls).run(connection));
     }
 
     private void announce() {

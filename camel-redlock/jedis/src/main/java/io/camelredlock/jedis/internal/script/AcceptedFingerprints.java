@@ -14,25 +14,23 @@ public final class AcceptedFingerprints {
 
     AcceptedFingerprints(NodeSettings settings) {
         this.settings = settings;
-        this.argument = from(settings.engine().maxTtl());
+        this.argument = encode(false);
     }
 
     Rawable argument() {
         return argument;
     }
 
-    /** A member may replace a shorter {@code maxTtl} on the node only while all other members would wait for its leases (S-N5). */
-    public void allowRaise(boolean isAllowed) {
-        argument = from(
-                isAllowed
-                        ? RedlockOptions.SHORTEST_MIXED_TTL
-                        : settings.engine().maxTtl());
+    /** A member may replace the {@code maxTtl} on the node only while all other members mix ttls as well (S-N5). */
+    public void allowReplacing(boolean isAllowed) {
+        argument = encode(isAllowed);
     }
 
-    private Rawable from(Duration shortest) {
+    private Rawable encode(boolean mayReplace) {
         RedlockOptions engine = settings.engine();
+        Duration shortest = mayReplace ? RedlockOptions.SHORTEST_MIXED_TTL : engine.maxTtl();
         String range = "\t" + engine.maxTtl().toMillis() + "\t" + shortest.toMillis() + "\t"
-                + engine.longestMaxTtl().toMillis();
+                + engine.longestMaxTtl().toMillis() + (mayReplace ? "\treplace" : "");
         String others = settings.otherFingerprints().stream()
                 .map(other -> "\n" + other.text())
                 .collect(Collectors.joining());

@@ -69,7 +69,7 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
     public String differencesTo(String theirs) {
         return parse(theirs)
                 .map(other -> "this node serves a cluster with " + String.join(", ", differences(other))
-                        + "; all its clients must agree, and what it keeps expires when nobody uses it for 3 maxTtl"
+                        + "; all its clients must agree, and the stored settings expire when nobody uses it for 3 maxTtl"
                         + (clusterId.equals(other.clusterId) ? "" : CLUSTER_ADVICE)
                         + (maxTtlMillis == other.maxTtlMillis ? "" : TTL_ADVICE)
                         + (scheme == other.scheme ? "" : "; to upgrade its members leave out no release between"))

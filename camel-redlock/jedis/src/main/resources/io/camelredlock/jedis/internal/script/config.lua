@@ -1,7 +1,8 @@
 -- Checks and renews the fingerprint of the cluster that the node serves (S-N3).
 --
 -- ARGV    1 accepted fingerprints, one a line: ours, then those that other members use during a change. A member that mixes ttls
---           (S-N5) adds three numbers to ours, each after a tab: its maxTtl, and the shortest and the longest that it accepts
+--           (S-N5) adds to ours, each after a tab: its maxTtl, the shortest and the longest that it accepts, and the word 'replace'
+--           if all other members mix ttls as well
 
 local ours, ownMaxTtl = string.match(ARGV[1], '^([^\t\n]*)\t?(%d*)')
 
@@ -34,9 +35,10 @@ local function serve(config, stored, longest)
     return
   end
   local own, maxTtl, left = tonumber(ownMaxTtl) or longest, mixed(stored), call('PTTL', config)
-  if not stored or maxTtl and math.min(maxTtl, left) < own then
+  local isTooShort = maxTtl and math.min(maxTtl, left) < own
+  if not stored or isTooShort and string.find(ARGV[1], '\treplace', 1, true) then
     call('SET', config, ours, 'PX', 3 * own)
-  elseif stored == ours and left < 2 * own then
+  elseif isTooShort or stored == ours and left < 2 * own then
     call('PEXPIRE', config, 3 * own)
   end
 end

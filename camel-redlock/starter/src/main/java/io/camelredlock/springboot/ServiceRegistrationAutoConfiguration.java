@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import io.camelredlock.component.RedlockClusterService;
+import java.util.List;
+import org.apache.camel.CamelContext;
+import org.apache.camel.RuntimeCamelException;
+import org.apache.camel.spring.boot.CamelAutoConfiguration;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+
+/** Adds each cluster service bean to the Camel context, also one that the application defines. */
+@AutoConfiguration
+@ConditionalOnClass(CamelAutoConfiguration.class)
+final class ServiceRegistrationAutoConfiguration {
+
+    /**
+     * Camel overlooks the service if creating that bean is what makes Spring create the Camel context. Camel 4.18 makes
+     * this unnecessary, because it loads {@code RedlockContextPlugin}.
+     */
+    @Bean
+    SmartInitializingSingleton redlockClusterServiceRegistration(
+            ObjectProvider<CamelContext> contexts, List<RedlockClusterService> services) {
+        return () -> contexts.ifUnique(context -> services.forEach(service -> add(service, context)));
+    }
+
+    private static void add(RedlockClusterService service, CamelContext context) {
+        try {
+            if (!context.hasService(service)) {
+                context.addService(service);
+            }
+        } catch (Exception failed) {
+            throw RuntimeCamelException.wrapRuntimeException(failed);
+        }
+    }
+}
