@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.camelredlock.core.Node;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.script.ClusterId;
 import java.time.Duration;

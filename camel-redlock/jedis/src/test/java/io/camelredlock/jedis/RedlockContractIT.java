@@ -3,6 +3,7 @@ package io.camelredlock.jedis;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisBackend;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
