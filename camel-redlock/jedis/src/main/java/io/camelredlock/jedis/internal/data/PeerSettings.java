@@ -73,9 +73,9 @@ public final class PeerSettings {
         return isWanted && (!isBegun || nowNanos - nextNanos >= 0);
     }
 
-    /** A member that mixes ttls has to know the others before its first command, which a node with a shorter ttl would refuse. */
+    /** Members must know of each other before their first command, which may replace the fingerprint or depend on it (S-N5). */
     public void lookBeforeVoting(NodeConnection connection, long nowNanos) {
-        if (isWanted && mixesTtl && !look(connection, nowNanos)) {
+        if (isWanted && !look(connection, nowNanos)) {
             isBegun = false; // The regular check repeats it and reports the refusal.
         }
     }

@@ -6,6 +6,13 @@
 
 local ours, ownMaxTtl = string.match(ARGV[1], '^([^\t\n]*)\t?(%d*)')
 
+-- A member with a fixed maxTtl may have started since ours last read the others' settings, so read them again. That happens only
+-- before the fingerprint changes, so calls do not carry the key. A server that refuses undeclared keys leaves our view standing.
+local function mayReplace(config)
+  return string.find(ARGV[1], '\treplace', 1, true)
+    and not string.find('\n' .. table.concat(redis.pcall('ZRANGE', string.sub(config, 1, -7) .. 'clients', 0, -1), '\n'), '\ntakeover ')
+end
+
 -- Returns maxTtl and drift factor of a fingerprint that differs from ours only by a maxTtl that we accept.
 local function mixed(stored)
   if stored and stored ~= ours and ownMaxTtl ~= '' then
@@ -17,8 +24,12 @@ local function mixed(stored)
   end
 end
 
-local function isServed(stored)
-  return not stored or stored == ours or mixed(stored) or string.find(ARGV[1] .. '\n', '\n' .. stored .. '\n', 1, true)
+local function isServed(config, stored)
+  if not stored or stored == ours or string.find(ARGV[1] .. '\n', '\n' .. stored .. '\n', 1, true) then
+    return true
+  end
+  local maxTtl = mixed(stored)
+  return maxTtl and (maxTtl - ownMaxTtl >= 0 or mayReplace(config))
 end
 
 -- A member with a longer maxTtl overlooks larger steps of the node's clock than our deadline allows for (S-T4). Beside such a member
@@ -36,7 +47,7 @@ local function serve(config, stored, longest)
   end
   local own, maxTtl, left = tonumber(ownMaxTtl) or longest, mixed(stored), call('PTTL', config)
   local isTooShort = maxTtl and math.min(maxTtl, left) < own
-  if not stored or isTooShort and string.find(ARGV[1], '\treplace', 1, true) then
+  if not stored or isTooShort and mayReplace(config) then
     call('SET', config, ours, 'PX', 3 * own)
   elseif isTooShort or stored == ours and left < 2 * own then
     call('PEXPIRE', config, 3 * own)

@@ -12,7 +12,7 @@ local longest, member = ARGV[2] + 0, ARGV[4]
 local count = (#ARGV - 5) / 2
 local config, found = KEYS[2 * count + 1], marker(KEYS[2 * count + 2])
 local theirs = call('GET', config)
-if not isServed(theirs) then
+if not isServed(config, theirs) then
   return string.format('CONFIG %.0f %s 0 ', now, found) .. theirs
 end
 
