@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -34,7 +35,7 @@ class JedisOptionsTest {
             value = {
                 "''|blank",
                 "a:1,,b:2|blank",
-                "a:1,|blank",
+                ",|blank",
                 "localhost|host:port",
                 "localhost:|host:port",
                 ":6379|host:port",
@@ -50,7 +51,7 @@ class JedisOptionsTest {
                 "2001:db8::7:6379|in brackets",
                 "a:1 b:1|by commas",
                 "localhost|the port is missing",
-                "a:1,b:1,|remove the comma",
+                ",a:1,b:1|remove the comma",
                 "a:1,redis://A:1|twice",
                 "a:6379,redis://a|twice",
                 "a:1,rediss://a:1|twice",
@@ -81,7 +82,10 @@ class JedisOptionsTest {
                 "rediss-sentinel://a:1,rediss-sentinel://b:1/0#m|rediss-sentinel://a:1,b:1#m",
                 "redis+sentinel://a:1,b:1/?sentinelMasterId=m|redis-sentinel://a:1,b:1#m",
                 "redis-sentinel://a:1,b:1#m,c:1,redis-sentinel://a:1#n|redis-sentinel://a:1,b:1#m c:1 redis-sentinel://a:1#n",
-                "REDISS-CLUSTER://a,b:1/|rediss-cluster://a:6379,b:1"
+                "a:1,b:1,|a:1 b:1",
+"redis-sentinel://a:1,b:1#m,|redis-sentinel://a:1,b:1#m",
+"redis-cluster://a:1,|redis-cluster://a:1",
+"REDISS-CLUSTER://a,b:1/|rediss-cluster://a:6379,b:1"
             })
     void readsGroupsWholeOrSplitAtCommas(String typed, String entries) {
         JedisOptions whole = JedisOptions.builder().nodes(typed).build();
@@ -164,7 +168,15 @@ class JedisOptionsTest {
         assertThat(one().clusterId("mine").build().clusterId()).isEqualTo("mine");
     }
 
-    @Test
+    /** S-M6. */
+@Test
+void theSentinelsArePartOfTheClusterId() {
+assertThat(ClusterId.of(List.of("redis-sentinel://a,b,c#m")))
+.isEqualTo(ClusterId.of(List.of("redis-sentinel://c,b,a#m")))
+.isNotEqualTo(ClusterId.of(List.of("redis-sentinel://a,b,d#m")));
+}
+
+@Test
     void whileTheListChangesEachNodeIsThereOnce() {
         JedisOptions options = JedisOptions.builder()
                 .nodes("a:1,b:1,d:1")
