@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -11,6 +10,7 @@ import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.script.ClusterId;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,9 +83,9 @@ class JedisOptionsTest {
                 "redis+sentinel://a:1,b:1/?sentinelMasterId=m|redis-sentinel://a:1,b:1#m",
                 "redis-sentinel://a:1,b:1#m,c:1,redis-sentinel://a:1#n|redis-sentinel://a:1,b:1#m c:1 redis-sentinel://a:1#n",
                 "a:1,b:1,|a:1 b:1",
-"redis-sentinel://a:1,b:1#m,|redis-sentinel://a:1,b:1#m",
-"redis-cluster://a:1,|redis-cluster://a:1",
-"REDISS-CLUSTER://a,b:1/|rediss-cluster://a:6379,b:1"
+                "redis-sentinel://a:1,b:1#m,|redis-sentinel://a:1,b:1#m",
+                "redis-cluster://a:1,|redis-cluster://a:1",
+                "REDISS-CLUSTER://a,b:1/|rediss-cluster://a:6379,b:1"
             })
     void readsGroupsWholeOrSplitAtCommas(String typed, String entries) {
         JedisOptions whole = JedisOptions.builder().nodes(typed).build();
@@ -169,14 +169,14 @@ class JedisOptionsTest {
     }
 
     /** S-M6. */
-@Test
-void theSentinelsArePartOfTheClusterId() {
-assertThat(ClusterId.of(List.of("redis-sentinel://a,b,c#m")))
-.isEqualTo(ClusterId.of(List.of("redis-sentinel://c,b,a#m")))
-.isNotEqualTo(ClusterId.of(List.of("redis-sentinel://a,b,d#m")));
-}
+    @Test
+    void theSentinelsArePartOfTheClusterId() {
+        assertThat(ClusterId.of(List.of("redis-sentinel://a,b,c#m")))
+                .isEqualTo(ClusterId.of(List.of("redis-sentinel://c,b,a#m")))
+                .isNotEqualTo(ClusterId.of(List.of("redis-sentinel://a,b,d#m")));
+    }
 
-@Test
+    @Test
     void whileTheListChangesEachNodeIsThereOnce() {
         JedisOptions options = JedisOptions.builder()
                 .nodes("a:1,b:1,d:1")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.fixture.Engines;
+import io.camelredlock.jedis.fixture.MemberJvm;
 import io.camelredlock.testkit.Candidate;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisBackend;

@@ -9,6 +9,7 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Release;
 import io.camelredlock.jedis.fixture.Engines;
+import io.camelredlock.jedis.fixture.MemberJvm;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;

@@ -11,7 +11,8 @@ final class Predecessor {
 
     static final String BY_MANDATE = "a previous master may still have a mandate";
     static final String BY_ADDRESS =
-            "it replaced another server, which other clients may use until their address follows (see addressLag)";
+            "it replaced another server, which other clients may use until their address follows;"
+                    + " to shorten this wait, lower addressLag (60 s by default) or maxTtl";
 
     private String reason = "";
     private boolean exists;

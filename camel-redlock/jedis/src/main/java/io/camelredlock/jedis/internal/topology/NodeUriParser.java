@@ -37,10 +37,10 @@ public final class NodeUriParser {
                 parts.add(part.strip());
             }
         }
-// Templates often end a list with a comma. A blank elsewhere suggests an unset variable, and is refused.
-if (parts.size() > 1 && parts.getLast().isEmpty()) {
-parts.removeLast();
-}
+        // Templates often end a list with a comma. A blank elsewhere suggests an unset variable, and is refused.
+        if (parts.size() > 1 && parts.getLast().isEmpty()) {
+            parts.removeLast();
+        }
     }
 
     /** Reads a list that the options have already checked. */

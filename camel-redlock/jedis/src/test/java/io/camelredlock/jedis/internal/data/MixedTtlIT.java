@@ -99,18 +99,18 @@ final class MixedTtlIT {
     }
 
     @Test
-@Tag("servers")
-void aLongerTtlDoesNotLockOutAMemberThatHasJustStarted() {
-RedisNode redis = nodes.get(0);
-Redlock slow = engines.connected(redis.address(), ttl(20));
-Redlock fixed = engines.connected(redis.address(), ttl(10).maxTtl(Duration.ofSeconds(10)));
-Lease held = Engines.hold(fixed, "first");
+    @Tag("servers")
+    void aLongerTtlDoesNotLockOutAMemberThatHasJustStarted() {
+        RedisNode redis = nodes.get(0);
+        Redlock slow = engines.connected(redis.address(), ttl(20));
+        Redlock fixed = engines.connected(redis.address(), ttl(10).maxTtl(Duration.ofSeconds(10)));
+        Lease held = Engines.hold(fixed, "first");
 
-assertThatThrownBy(() -> slow.tryAcquire("second")).hasMessageContaining("maxTtl 10000 ms (here 20000 ms)");
-assertThat(held.extend(fixed.options().ttl())).isPositive();
-}
+        assertThatThrownBy(() -> slow.tryAcquire("second")).hasMessageContaining("maxTtl 10000 ms (here 20000 ms)");
+        assertThat(held.extend(fixed.options().ttl())).isPositive();
+    }
 
-@Test
+    @Test
     void aMemberWithItsOwnMaxTtlIsRefusedBesideALongerLease() {
         Engines.hold(member(10), "first");
         Engines.hold(member(20), "second");

@@ -15,12 +15,15 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
+import io.camelredlock.jedis.fixture.MemberJvm;
 import io.camelredlock.jedis.internal.script.Scripts;
 import io.camelredlock.testkit.FaultProxy;
+import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicTest;
@@ -40,6 +43,7 @@ class MovingAddressIT {
         RedisNodes.Builder two = RedisNodes.builder().nodes(2).unknown();
         return new Scenarios()
                 .add("Sentinel fail-over", behindAddress(RedisNodes.builder().sentinel(), this::promotion))
+                .add("log after a promotion", behindAddress(RedisNodes.builder().sentinel(), this::loggedWait))
                 .add("empty server", behindAddress(two, this::emptyServer))
                 .add("addressLag=0 although it moves", behindAddress(two, this::falsePromise))
                 .add("replica", behindAddress(two, this::replica))
@@ -62,6 +66,26 @@ class MovingAddressIT {
 
         Redlock byDefault = awaitVotes(members.connect(on(address.address())));
         assertThat(byDefault.nodes().get(0).doubtfulFor()).isGreaterThan(Duration.ofSeconds(40));
+    }
+
+    private void loggedWait(RedisNodes nodes, FaultProxy address, Members members) {
+        List<String> log = new CopyOnWriteArrayList<>();
+        try (JvmProcess member = JvmProcess.of(MemberJvm.class)
+                .jvmOptions("-XX:TieredStopAtLevel=1")
+                .arguments(address.address(), "" + TTL.toMillis())
+                .onErrorLine(log::add)
+                .start()) {
+            member.send("lead orders");
+            patiently().until(() -> nodes.get(0).get("redlock-leader:orders").isPresent());
+
+            address.moveTo(nodes.replication().failOver(0));
+
+            // The wait is 2 × 4 s + drift + 60 s, less the time until the copy of the old lease expires.
+            patiently()
+                    .untilAsserted(() -> assertThat(log)
+                            .anyMatch(line ->
+                                    line.matches(".*waiting [56]\\d{4} ms.*to shorten this wait, lower addressLag.*")));
+        }
     }
 
     private void emptyServer(RedisNodes nodes, FaultProxy address, Members members) {
