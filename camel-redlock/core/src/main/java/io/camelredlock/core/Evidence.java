@@ -8,7 +8,7 @@ package io.camelredlock.core;
  * @param clock the node's time
  * @param vanished whether a grant of one of the resources was gone before its time (S-T3)
  * @param neverClean why the engine cannot rely on this node's data, in words an operator can act on; else empty
- * @param mandate how far the server can be trusted to be the only master of the node
+ * @param mandate the evidence that the server is the only master of the node
  */
 public record Evidence(
         Incarnation incarnation, ClockSample clock, boolean vanished, String neverClean, Mandate mandate) {

@@ -6,8 +6,8 @@ package io.camelredlock.core;
  *
  * @param marker the text of the node's marker key, {@code random:runId:replicationId:nodeTimeMs}, as the script saw it; empty
  *     if there was none
- * @param runId of the server that answered; empty if it is not known
- * @param replicationId of the data it serves, from the INFO behind the batch; empty if it is not known
+ * @param runId the run id of the server that answered; empty if it is not known
+ * @param replicationId the replication id of its data, from the INFO after the batch; empty if it is not known
  */
 public record Incarnation(String marker, String runId, String replicationId) {
 

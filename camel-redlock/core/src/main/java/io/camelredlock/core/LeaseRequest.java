@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What to acquire and how. {@link Redlock#request} creates one from the engine's options. Immutable.
+ * A request for a lease. {@link Redlock#request} creates one from the engine's options. Immutable.
  *
  * @param resources the resources, sorted and distinct; the engine acquires all or none
  * @param ttl how long the nodes keep the keys

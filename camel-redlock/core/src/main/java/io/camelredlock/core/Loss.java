@@ -16,7 +16,7 @@ public record Loss(Reason reason, String detail, List<Vote> votes) {
     public enum Reason {
         /** The deadline passed before an extension succeeded. */
         EXPIRED,
-        /** Too many nodes have lost the keys or granted them to another holder. */
+        /** Too many nodes lost the keys, for example in a fail-over, or granted them to another holder. The detail says which. */
         TAKEN_OVER,
         /** Somebody called {@link Redlock#forceRelease}. */
         FORCE_RELEASED,

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * How far the server that answered can be trusted to be the only master of its node. Immutable.
+ * The evidence that the answering server is the only master of its node. Immutable.
  *
  * @param askedNanos the engine's ticker when the client began to ask the witnesses that named this server (S-M1). The vote supports a
  *     lease for at most {@code maxTtl} from then (S-M2). Empty if the node has no witnesses

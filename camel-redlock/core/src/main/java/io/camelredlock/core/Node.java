@@ -4,7 +4,7 @@ package io.camelredlock.core;
 import java.util.Optional;
 
 /**
- * The engine's connection to one independent Redis master. Safety depends on these promises of an implementation:
+ * The engine's connection to one Redis master. Safety depends on these promises of an implementation:
  *
  * <ul>
  * <li>It executes commands in order (S-C1) and at most once. After a reconnect it resends only releases (S-C3).

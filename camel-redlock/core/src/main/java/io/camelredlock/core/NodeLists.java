@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The nodes of an engine, and the previous nodes while the list changes (S-N3). Immutable.
@@ -28,8 +27,6 @@ public record NodeLists(List<Node> nodes, List<Node> previous) {
 
     /** Returns each node once, the configured ones first. */
     public List<Node> all() {
-        Set<Node> all = new LinkedHashSet<>(nodes);
-        all.addAll(previous);
-        return List.copyOf(all);
+        return Stream.concat(nodes.stream(), previous.stream()).distinct().toList();
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** How a node answered a command. */
+/** The kinds of a node's answer. */
 public enum Outcome {
     /** The token now owns the resources. */
     GRANTED,

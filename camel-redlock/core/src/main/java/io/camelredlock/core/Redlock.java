@@ -13,7 +13,6 @@ import io.camelredlock.core.internal.lease.Handover;
 import io.camelredlock.core.internal.lease.LeaseSignal;
 import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.MemberId;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.time.Timers;
@@ -59,7 +58,7 @@ public final class Redlock implements AutoCloseable {
 
     /** Creates an engine for a cluster whose node list may be changing. */
     public Redlock(NodeLists nodes, RedlockOptions options, Environment environment) {
-        this.options = MemberId.makeUnique(options);
+        this.options = options.withUniqueMemberId();
         whenClosed = environment.whenClosed();
         timers = new Timers(environment);
         callbacks = new UserCallbacks(environment.callbacks(), timers);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import io.camelredlock.core.internal.round.MemberId;
 import io.camelredlock.core.internal.round.OptionRules;
 import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
@@ -132,6 +133,26 @@ public record RedlockOptions(
                 fencing,
                 notifications,
                 false);
+    }
+
+    RedlockOptions withUniqueMemberId() {
+        return new RedlockOptions(
+                ttl,
+                maxTtl,
+                previousMaxTtl,
+                takeover,
+                driftFactor,
+                nodeTimeout,
+                timeout,
+                retryCount,
+                retryDelay,
+                retryJitter,
+                extendPeriod,
+                stepDownMargin,
+                MemberId.unique(memberId),
+                fencing,
+                notifications,
+                mixedTtl);
     }
 
     static boolean isMixable(Duration ttl) {

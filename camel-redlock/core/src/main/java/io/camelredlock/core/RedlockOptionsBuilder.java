@@ -3,6 +3,8 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.round.MemberId;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Sets {@link RedlockOptions} one by one. Not safe for use by several threads. */
@@ -101,7 +103,7 @@ public final class RedlockOptionsBuilder {
         return this;
     }
 
-    /** See {@link RedlockOptions#memberId()}; made unique for each engine whatever is given. */
+    /** See {@link RedlockOptions#memberId()}. Each engine adds a random suffix. */
     public RedlockOptionsBuilder memberId(String value) {
         memberId = value;
         return this;
@@ -120,9 +122,9 @@ public final class RedlockOptionsBuilder {
     }
 
     /**
-     * The options, checked.
+     * Checks and returns the options.
      *
-     * @throws IllegalArgumentException if they contradict each other; names the option, the value and the rule
+     * @throws IllegalArgumentException if they contradict each other; the message names the option, the value and the rule
      */
     public RedlockOptions build() {
         Duration longest = maxTtl == null ? ttl : maxTtl;
@@ -152,15 +154,7 @@ public final class RedlockOptionsBuilder {
 
     /** ttl/20 within 50–500 ms, and for a very short ttl no more than the quarter of it that the rule allows. */
     private Duration defaultNodeTimeout() {
-        Duration wanted = between(SHORTEST_NODE_TIMEOUT, ttl.dividedBy(20), LONGEST_NODE_TIMEOUT);
-        Duration allowed = ttl.dividedBy(4);
-        return wanted.compareTo(allowed) > 0 ? allowed : wanted;
-    }
-
-    private static Duration between(Duration least, Duration value, Duration most) {
-        if (value.compareTo(least) < 0) {
-            return least;
-        }
-        return value.compareTo(most) > 0 ? most : value;
+        Duration wanted = Collections.max(List.of(SHORTEST_NODE_TIMEOUT, ttl.dividedBy(20)));
+        return Collections.min(List.of(wanted, LONGEST_NODE_TIMEOUT, ttl.dividedBy(4)));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
 
 /** Thrown when a lease has too little time left for some work. The work has not started; extend and retry. */
@@ -12,15 +13,10 @@ public final class ValidityTooShortException extends RedlockException {
     private final Duration required;
 
     ValidityTooShortException(String what, Duration remaining, Duration required) {
-        super(what + ": " + remaining.toMillis() + " ms are left, the work needs at least " + finiteMillis(required)
-                + " ms; extend first, or use a longer ttl");
+        super(what + ": " + remaining.toMillis() + " ms are left, the work needs at least "
+                + Validity.finite(required).toMillis() + " ms; extend first, or use a longer ttl");
         this.remaining = remaining;
         this.required = required;
-    }
-
-    /** Caps a duration that would overflow in milliseconds. */
-    private static long finiteMillis(Duration asked) {
-        return (asked.compareTo(LeaseRequest.FOREVER) < 0 ? asked : LeaseRequest.FOREVER).toMillis();
     }
 
     static void check(String what, Duration remaining, Duration required) {

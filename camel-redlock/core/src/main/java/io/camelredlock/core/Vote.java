@@ -31,7 +31,17 @@ public record Vote(String node, Kind kind, Answer answer) {
         return switch (kind) {
             case GRANTED -> node + " agreed";
             case HELD -> node + " is held" + (answer.holder().isEmpty() ? "" : " by " + answer.holder());
-            case LOST, INELIGIBLE, FAILED, UNANSWERED -> node + ": " + answer.reason();
+            case LOST -> node + ": " + lostReason();
+            case INELIGIBLE, FAILED, UNANSWERED -> node + ": " + answer.reason();
+        };
+    }
+
+    private String lostReason() {
+        return switch (answer.reason()) {
+            case Answer.ABSENT -> "the key is absent, or the node's data set has changed";
+            case Answer.OTHER -> "another holder has the key";
+            case Answer.FORCED -> "forced release";
+            default -> answer.reason();
         };
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Waiting for a resource: how often, how long, and what ends it. */
+/** Retries, wake-ups and timeouts of a waiting caller. */
 class AcquireLoopTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
@@ -98,7 +98,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void waitersOfOneProcessAreServedInTheirOrderAndAskAsOne() {
+    void localWaitersQueueAndShareAttempts() {
         Lease held = cluster.tryAcquire(a, "orders").orElseThrow();
         List<Integer> served = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -167,7 +167,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void contendersThatSplitTheVotesPart() {
+    void aSplitVoteIsResolved() {
         for (int round = 0; round < 50; round++) {
             List<CompletableFuture<Optional<Lease>>> all = new ArrayList<>();
             for (Member member : List.of(a, b, cluster.member("c"))) {
@@ -184,7 +184,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void aClosedEngineSaysSoAndLeavesNothing() {
+    void aClosedEngineRefusesAndLeavesNoKey() {
         assertThat(cluster.tryAcquire(a, "orders")).isPresent();
 
         cluster.await(a.redlock().end());
@@ -208,7 +208,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void aWaiterWhoseTurnNeverCameIsNotToldThatSomebodyHolds() {
+    void aQueuedWaiterReportsAnOutage() {
         a.links().forEach(ModelNode::freeze);
         contend(a, Duration.ofSeconds(10));
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** However an acquisition ends, it ends in time, and holds up nobody who comes later. */
+/** Every acquisition ends in time and blocks no later caller. */
 class AcquisitionEndTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -27,7 +27,7 @@ class AcquisitionEndTest {
     }
 
     @Test
-    void theTimeoutMayBeLongerThanNanosecondsCount() {
+    void aHugeTimeoutDoesNotOverflow() {
         assertThat(cluster.await(acquire(Duration.ofSeconds(Long.MAX_VALUE)))).isPresent();
     }
 
@@ -61,7 +61,7 @@ class AcquisitionEndTest {
         assertThat(cluster.await(acquire(SECOND))).isPresent();
     }
 
-    /** 400 ms to ask once, and 500 ms for a vote: there is no time to ask again whether the clocks are right. */
+    /** A round trip of 400 ms and a node timeout of 500 ms leave no time for a clock recheck. */
     @Test
     void nodesThatAreFarAwayDoNotStretchTheTimeout() {
         Member far = cluster.member("far", RedlockOptions.builder().ttl(Duration.ofSeconds(10)));
@@ -75,9 +75,9 @@ class AcquisitionEndTest {
     }
 
     @Test
-    void anAttemptThatAQuorumGrantedTooLateSaysSo() {
+    void aLateQuorumIsReported() {
         CompletableFuture<Optional<Lease>> attempt = acquire(Duration.ZERO);
-        cluster.pass(Duration.ofNanos(300_000)); // all have granted, and then we stand still
+        cluster.pass(Duration.ofNanos(300_000)); // all nodes have granted before the pause
         cluster.time().pause(Duration.ofSeconds(3));
 
         assertThat(cluster.awaitFailure(attempt))
@@ -85,7 +85,7 @@ class AcquisitionEndTest {
                 .hasMessageContaining("too late");
     }
 
-    /** In {@code strict} a single attempt never holds, though a quorum grants it; who waits meanwhile must not wait for its keys. */
+    /** In {@code strict} a single attempt fails although a quorum grants it. Waiters must not wait for its keys to expire. */
     @Test
     void aFailedQuorumWakesItsWaiters() {
         ModelCluster strict = new ModelCluster(3, Takeover.STRICT);

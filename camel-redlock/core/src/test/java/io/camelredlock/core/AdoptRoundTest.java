@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A lease that goes from one process to another (S-O). */
+/** Hand-over and adoption of a lease (S-O). */
 class AdoptRoundTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
@@ -153,9 +153,9 @@ class AdoptRoundTest {
         assertThat(adopted.isValid()).isTrue();
     }
 
-    /** It got the keys back while the giver's last extension was under way, when another lease could still be valid there. */
+    /** The node was healed during the giver's last extension, so it may still support another lease. */
     @Test
-    void aNodeThatDidNotCountForTheGiverDoesNotCountForTheAdopter() {
+    void aProvisionalNodeDoesNotCount() {
         Lease given = hold();
         ModelServer healed = cluster.servers().get(2);
         List<CompletionStage<String>> handovers = new ArrayList<>();
@@ -172,7 +172,7 @@ class AdoptRoundTest {
         assertThat(healed.isHeld(ORDERS)).isTrue();
         assertThat(Handover.decode(handover).share("node-3").isFull()).isFalse();
         cluster.servers().get(0).delete(ORDERS);
-        adopter.link(0).delay(Duration.ofMillis(2)); // so that the others have both agreed before it says so
+        adopter.link(0).delay(Duration.ofMillis(2)); // the other nodes grant before this one refuses
 
         Throwable refusal = cluster.awaitFailure(adopter.redlock().adoptAsync(handover, request -> request));
 
@@ -180,7 +180,7 @@ class AdoptRoundTest {
     }
 
     @Test
-    void withoutAQuorumItIsNotKnownWhoHolds() {
+    void anAdoptionNeedsAQuorum() {
         String handover = handover(hold());
         other.link(0).down(true);
         other.link(1).down(true);
@@ -195,7 +195,7 @@ class AdoptRoundTest {
     }
 
     @Test
-    void aNodeThatForgotTheLeaseDoesNotCountEvenIfItShowsItAgain() {
+    void aKeyFromAnOldSnapshotDoesNotCount() {
         Lease given = hold();
         cluster.servers().forEach(ModelServer::save);
         String handover = handover(given);
@@ -205,7 +205,7 @@ class AdoptRoundTest {
         assertThat(refused(handover)).isInstanceOf(LeaseLostException.class);
     }
 
-    /** As while members are restarted one by one with another option. */
+    /** This happens during a rolling change of the option. */
     @ParameterizedTest
     @CsvSource({"GUARDED, CLASSIC", "CLASSIC, GUARDED"})
     void membersWithDifferentTakeoverHandOverToEachOther(Takeover from, Takeover to) {
@@ -235,7 +235,8 @@ class AdoptRoundTest {
         cluster.servers().forEach(server -> server.delete(ORDERS));
 
         assertThat(cluster.awaitFailure(given.handoverAsync(TTL).toCompletableFuture()))
-                .isInstanceOf(LeaseLostException.class);
+                .isInstanceOf(LeaseLostException.class)
+                .hasMessageContainingAll("no other holder was seen", "fail-over", "node-1: the key is absent");
     }
 
     @Test

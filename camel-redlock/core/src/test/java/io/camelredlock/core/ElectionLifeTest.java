@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How elections begin, are interrupted, and end. */
+/** The life cycle of one member's election, without rivals. */
 class ElectionLifeTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -41,7 +41,7 @@ class ElectionLifeTest {
 
     @ParameterizedTest(name = "node {0}")
     @ValueSource(ints = {0, 1, 2})
-    void aNodeMayForgetRightAfterTheElection(int forgetful) {
+    void aNodeMayLoseItsDataAfterTheElection(int forgetful) {
         leading("orders");
 
         cluster.servers().get(forgetful).forget();
@@ -88,7 +88,7 @@ class ElectionLifeTest {
     }
 
     @Test
-    void anElectionThatIsOverIsForgotten() {
+    void aStoppedElectionIsGarbageCollected() {
         List<WeakReference<LeaderElection>> over =
                 IntStream.range(0, 50).mapToObj(i -> ended("tenant-" + i)).toList();
         cluster.pass(TTL);

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Elections in virtual time: who leads, from when to when, and who knows. */
+/** Two members compete for leadership in virtual time. */
 class ElectionTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -26,11 +26,11 @@ class ElectionTest {
     private final Candidate a = new Candidate("a");
     private final Candidate b = new Candidate("b");
 
-    /** A member with its election and what it was told. */
+    /** A member, its election and the events that it received. */
     private final class Candidate implements ElectionListener {
         private final Member member;
         private final LeaderElection election;
-        private final List<String> told = new ArrayList<>();
+        private final List<String> events = new ArrayList<>();
 
         Candidate(String id) {
             member = cluster.member(id);
@@ -39,17 +39,17 @@ class ElectionTest {
 
         @Override
         public void gained(LeaderElection election) {
-            told.add("gained");
+            events.add("gained");
         }
 
         @Override
         public void lost(LeaderElection election, Loss loss) {
-            told.add("lost " + loss.reason());
+            events.add("lost " + loss.reason());
         }
 
         @Override
         public void leaderChanged(LeaderElection election, Optional<String> leader) {
-            told.add("leader " + leader.map(id -> id.substring(0, 1)).orElse("none"));
+            events.add("leader " + leader.map(id -> id.substring(0, 1)).orElse("none"));
         }
     }
 
@@ -65,24 +65,24 @@ class ElectionTest {
     }
 
     @Test
-    void theFirstLeadsAtOnceAndC31_theFollowerKnowsWho() {
+    void theFirstLeadsAndTheFollowerNamesIt() {
         startBoth();
         assertThat(a.election.isLeader()).isTrue();
         assertThat(b.election.isLeader()).isFalse();
         assertThat(a.election.leader()).contains(a.election.memberId());
         assertThat(b.election.leader()).contains(a.election.memberId());
-        assertThat(b.told).containsExactly("leader a");
-        assertThat(a.told).containsExactly("gained");
+        assertThat(b.events).containsExactly("leader a");
+        assertThat(a.events).containsExactly("gained");
     }
 
     @Test
-    void nothingHappensWhileAllIsWell() {
+    void aHealthyLeaderKeepsItsTerm() {
         startBoth();
         long before = a.election.fencingToken().orElseThrow();
 
         cluster.pass(TTL.multipliedBy(100));
-        assertThat(a.told).containsExactly("gained");
-        assertThat(b.told).containsExactly("leader a");
+        assertThat(a.events).containsExactly("gained");
+        assertThat(b.events).containsExactly("leader a");
         assertThat(a.election.fencingToken()).hasValue(before);
     }
 
@@ -94,7 +94,7 @@ class ElectionTest {
         cluster.pass(Duration.ofMillis(10));
         assertThat(a.election.isLeader()).isFalse();
         assertThat(b.election.isLeader()).isTrue();
-        assertThat(a.told).as("who stops is told nothing more").containsExactly("gained");
+        assertThat(a.events).as("events after the stop").containsExactly("gained");
     }
 
     @Test
@@ -104,9 +104,9 @@ class ElectionTest {
         assertThat(a.election.isLeader()).as("at once").isFalse();
         cluster.time().pause(TTL.multipliedBy(2));
         a.member.redlock().afterRestore();
-        cluster.pass(TTL.multipliedBy(2)); // nobody saw the nodes meanwhile
+        cluster.pass(TTL.multipliedBy(2)); // the pause left a gap in the clock samples
 
-        assertThat(a.told).startsWith("gained", "lost EXPIRED");
+        assertThat(a.events).startsWith("gained", "lost EXPIRED");
         assertThat(leaders()).isEqualTo(1);
     }
 
@@ -182,7 +182,7 @@ class ElectionTest {
         }
 
         assertThat(b.election.isLeader()).isTrue();
-        assertThat(a.told).containsSubsequence("gained", "lost EXPIRED");
+        assertThat(a.events).containsSubsequence("gained", "lost EXPIRED");
     }
 
     @Test
@@ -201,7 +201,7 @@ class ElectionTest {
     }
 
     @Test
-    void afterAPauseTheFirstAnswerIsAlreadyRight() {
+    void aPauseEndsTheTermWithoutATimer() {
         a.election.start();
         cluster.pass(Duration.ofMillis(20));
 
@@ -221,7 +221,7 @@ class ElectionTest {
             cluster.pass(TTL.multipliedBy(2));
             assertThat(leaders()).isZero();
             Stream.of(a, b).flatMap(each -> each.member.links().stream()).forEach(link -> link.down(false));
-            cluster.pass(TTL.plusMillis(500)); // as long as a leader of before could think to lead
+            cluster.pass(TTL.plusMillis(500)); // the takeover wait
 
             assertThat(leaders()).isOne();
         }
@@ -238,20 +238,20 @@ class ElectionTest {
         cluster.servers().forEach(server -> server.delete(ORDERS));
         cluster.pass(Duration.ofMillis(800));
 
-        assertThat(a.told).containsSubsequence("gained", "lost TAKEN_OVER");
-        cluster.pass(TTL.multipliedBy(2)); // as long as the one who lost them could think to lead
+        assertThat(a.events).containsSubsequence("gained", "lost TAKEN_OVER");
+        cluster.pass(TTL.multipliedBy(2)); // the takeover wait
         assertThat(leaders()).isOne();
     }
 
     @Test
-    void aDisabledMemberHandsOverAndLooksOn() {
+    void aDisabledMemberHandsOverAndObserves() {
         startBoth();
 
         cluster.await(a.election.disable(CompletableFuture.completedFuture(null)));
         cluster.pass(Duration.ofMillis(500));
         assertThat(b.election.isLeader()).isTrue();
         assertThat(a.election.leader()).contains(b.election.memberId());
-        assertThat(a.told).containsExactly("gained", "lost RELEASED", "leader b");
+        assertThat(a.events).containsExactly("gained", "lost RELEASED", "leader b");
 
         b.election.stop(CompletableFuture.completedFuture(null));
         cluster.pass(TTL);
@@ -262,7 +262,7 @@ class ElectionTest {
     }
 
     @Test
-    void oneNodeAfterTheOtherMayRestartEmptyWithoutAnyChange() {
+    void nodesMayRestartEmptyInTurn() {
         startBoth();
 
         for (int i = 0; i < 60; i++) {
@@ -270,7 +270,7 @@ class ElectionTest {
             cluster.pass(TTL.dividedBy(2));
         }
 
-        assertThat(a.told).containsExactly("gained");
+        assertThat(a.events).containsExactly("gained");
     }
 
     @Test

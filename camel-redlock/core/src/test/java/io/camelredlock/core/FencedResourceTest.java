@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The guard of something that one process alone reaches. */
+/** Fencing of a resource inside one process. */
 class FencedResourceTest {
 
     private final FencedResource ledger = new FencedResource("ledger");
@@ -57,14 +57,14 @@ class FencedResourceTest {
     }
 
     @Test
-    void itGoesOnAfterARestart() {
+    void theHighestTokenSurvivesARestart() {
         FencedResource again = new FencedResource("ledger", 9);
 
         assertThatThrownBy(() -> again.run(8, () -> written.add("old"))).isInstanceOf(StaleFencingTokenException.class);
     }
 
     @Test
-    void aNewerHolderBeginsWhenTheWorkOfAnOlderOneHasEnded() throws Exception {
+    void newerWorkWaitsForOlderWork() throws Exception {
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         ExecutorService threads = Executors.newFixedThreadPool(2);

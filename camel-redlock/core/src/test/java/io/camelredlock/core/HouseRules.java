@@ -43,8 +43,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * What holds for every published module: time and threads come in from outside, nothing is printed, and every failure
- * has a type. The few classes that may do otherwise are named here, so that one more is a decision. Stateless.
+ * The architecture rules of all published modules: clocks and threads are injected, nothing is printed, and every failure
+ * has a type. Exempt classes are listed here.
  */
 public final class HouseRules {
 
@@ -91,7 +91,7 @@ public final class HouseRules {
     @ArchTest
     static final ArchRule EVERY_FAILURE_HAS_A_TYPE = NO_CLASSES_SHOULD_THROW_GENERIC_EXCEPTIONS.allowEmptyShould(true);
 
-    /** Folders named internal belong to their module: everybody else uses what is in its root. */
+    /** Other modules use only a module's root package. */
     @ArchTest
     static final ArchRule INTERNAL_FOLDERS_ARE_USED_BY_THEIR_MODULE_ALONE = classes()
             .that()
@@ -124,7 +124,7 @@ public final class HouseRules {
         }
     }
 
-    /** The folders of a module, lowest first: none uses one that stands behind it. */
+    /** Takes the folders of a module, lowest first. None may use a later one. */
     public static ArchRule foldersDependOneWay(String root, List<String> lowestFirst) {
         LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
         for (String folder : lowestFirst) {

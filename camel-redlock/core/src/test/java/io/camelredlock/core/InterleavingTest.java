@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One lease and the threads that use it, in every order that departs at most twice from taking turns, {@code -Dinterleavings=N}
- * times; a failure names the order.
+ * Runs races on one lease in every order with at most two forced thread switches, or {@code -Dinterleavings=N}. A failure
+ * names the order.
  */
 class InterleavingTest {
 
@@ -59,7 +59,7 @@ class InterleavingTest {
     }
 
     @Test
-    void tasksOfOneSerialNeverOverlapAndNoneIsForgotten() {
+    void serialTasksAllRunAndNeverOverlap() {
         visit("serial");
     }
 
@@ -74,7 +74,7 @@ class InterleavingTest {
     }
 
     @Test
-    void aLeaseThatIsOverStaysSoAndItsListenerIsToldOnce() {
+    void anExpiryIsFinalAndReportedOnce() {
         visit("expiryAndExtension");
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What threads do with one lease at a time; each returns what must be so whatever their order. Run by {@link InterleavingTest}. */
+/** The races of {@link InterleavingTest}. Each returns the assertions that must hold in every order. */
 final class LeaseScenes {
 
     private LeaseScenes() {}
@@ -37,7 +37,7 @@ final class LeaseScenes {
         return () -> assertThat(count[0]).isEqualTo(6);
     }
 
-    /** Loses a step if two do it at once. */
+    /** Loses an update if two threads overlap. */
     private static void increment(int[] count) {
         int old = count[0];
         Interleavings.step();
@@ -47,12 +47,12 @@ final class LeaseScenes {
     static Runnable twoReleases(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();
-        List<CompletableFuture<Release>> told = new ArrayList<>();
+        List<CompletableFuture<Release>> results = new ArrayList<>();
         threads.begin();
-        threads.give("one", () -> told.add(release(lease)));
-        threads.give("other", () -> told.add(release(lease)));
+        threads.give("one", () -> results.add(release(lease)));
+        threads.give("other", () -> results.add(release(lease)));
         return () -> {
-            assertThat(told)
+            assertThat(results)
                     .extracting(CompletableFuture::join)
                     .contains(Release.RELEASED)
                     .isSubsetOf(Release.RELEASED, Release.ALREADY_RELEASED);
@@ -63,14 +63,15 @@ final class LeaseScenes {
     static Runnable extensionAndRelease(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();
-        List<CompletableFuture<?>> told = new ArrayList<>();
+        List<CompletableFuture<?>> results = new ArrayList<>();
         threads.begin();
         threads.give(
-                "extends", () -> told.add(lease.extendAsync(SteppedEngine.TTL).toCompletableFuture()));
-        threads.give("releases", () -> told.add(release(lease)));
+                "extends",
+                () -> results.add(lease.extendAsync(SteppedEngine.TTL).toCompletableFuture()));
+        threads.give("releases", () -> results.add(release(lease)));
         threads.give("time", () -> engine.pass(Duration.ofSeconds(1)));
         return () -> {
-            assertThat(told).hasSize(2).allMatch(CompletableFuture::isDone);
+            assertThat(results).hasSize(2).allMatch(CompletableFuture::isDone);
             assertThat(engine.isTaken()).isFalse();
             assertThat(engine.executed()).endsWith(Verb.RELEASE).containsOnlyOnce(Verb.RELEASE);
             assertThat(lease.loss()).map(Loss::reason).contains(Loss.Reason.RELEASED);
@@ -80,16 +81,16 @@ final class LeaseScenes {
     static Runnable expiryAndExtension(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();
-        List<Loss> told = new ArrayList<>();
+        List<Loss> results = new ArrayList<>();
         threads.begin();
         threads.give("time", () -> engine.pass(SteppedEngine.TTL));
         threads.give("extends", () -> lease.extendAsync(SteppedEngine.TTL));
-        threads.give("listens", () -> lease.addListener((lost, loss) -> told.add(loss)));
+        threads.give("listens", () -> lease.addListener((lost, loss) -> results.add(loss)));
         threads.give("looks", () -> looks(lease));
         return () -> {
             Optional<Loss> loss = lease.loss();
             assertThat(lease.isValid()).isNotEqualTo(loss.isPresent());
-            assertThat(told).isEqualTo(loss.stream().toList());
+            assertThat(results).isEqualTo(loss.stream().toList());
         };
     }
 
@@ -105,8 +106,8 @@ final class LeaseScenes {
     static Runnable expiryAndRelease(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();
-        List<Loss> told = new ArrayList<>();
-        lease.addListener((lost, loss) -> told.add(loss));
+        List<Loss> results = new ArrayList<>();
+        lease.addListener((lost, loss) -> results.add(loss));
         threads.begin();
         threads.give("time", () -> {
             engine.pass(SteppedEngine.TTL);
@@ -115,7 +116,7 @@ final class LeaseScenes {
         threads.give("releases", () -> release(lease));
         return () -> {
             Loss loss = lease.loss().orElseThrow();
-            assertThat(told).isEqualTo(Losses.isVoluntary(loss) ? List.of() : List.of(loss));
+            assertThat(results).isEqualTo(Losses.isVoluntary(loss) ? List.of() : List.of(loss));
             assertThat(engine.isTaken()).isFalse();
         };
     }

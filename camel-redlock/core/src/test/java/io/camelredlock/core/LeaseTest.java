@@ -56,7 +56,7 @@ class LeaseTest {
     }
 
     @Test
-    void afterAPauseTheFirstAnswerIsAlreadyRight() {
+    void aPauseEndsTheLeaseWithoutATimer() {
         Lease lease = hold(true);
 
         cluster.time().pause(TTL.multipliedBy(2)); // no timer runs, no message arrives
@@ -112,7 +112,7 @@ class LeaseTest {
     }
 
     @Test
-    void silenceIsNoLossAndAnswersThatItIsGoneAreLossAtOnce() {
+    void refusalsEndALeaseButSilenceDoesNot() {
         Lease lease = hold(true);
         Duration before = lease.remaining();
         a.link(0).loseReplies(true);
@@ -132,7 +132,7 @@ class LeaseTest {
     }
 
     @Test
-    void aNodeThatCameBackEmptyGetsTheLeaseBackAndCountsLater() {
+    void anEmptiedNodeIsHealedAndCountsLater() {
         Lease lease = hold(true);
         cluster.pass(Duration.ofMillis(50)); // the third grant came after the attempt was decided
 
@@ -175,7 +175,7 @@ class LeaseTest {
     }
 
     @Test
-    void anExtensionReachesNodesTooWhoseGrantIsStillOnItsWay() {
+    void anExtensionReachesNodesThatGrantLate() {
         Duration longer = Duration.ofSeconds(9);
         for (int micros = 0; micros < 3000; micros += 100) {
             Member b = cluster.member("b", RedlockOptions.builder().ttl(TTL).maxTtl(longer));
@@ -195,14 +195,14 @@ class LeaseTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theEnginesOwnRoundsTakeNothingAwayThatWasAskedFor(boolean autoExtend) {
+    void healingDoesNotShortenTheLease(boolean autoExtend) {
         Duration longer = Duration.ofSeconds(9);
         Member b = cluster.member("b", RedlockOptions.builder().ttl(TTL).maxTtl(longer));
         LeaseRequest request = b.redlock().request("orders").autoExtend(autoExtend);
         Lease lease = cluster.await(b.redlock().acquireAsync(request)).orElseThrow();
 
         cluster.await(lease.extendAsync(longer));
-        cluster.pass(b.redlock().options().nodeTimeout()); // heals come no faster
+        cluster.pass(b.redlock().options().nodeTimeout()); // the least time between two heals
         cluster.servers().get(2).forget(); // which makes a heal and further rounds necessary
         cluster.await(lease.extendAsync(longer));
         cluster.pass(TTL);
@@ -232,7 +232,7 @@ class LeaseTest {
     }
 
     @Test
-    void aShorterTtlTakesEffectAtOnceWhateverTheNodesAnswer() {
+    void aShorterTtlTakesEffectAtOnce() {
         Lease lease = hold(false);
         a.links().forEach(ModelNode::freeze);
 
@@ -272,7 +272,7 @@ class LeaseTest {
     }
 
     @Test
-    void anExtensionNobodyAnswersIsUnknownAndSaysWhy() {
+    void anUnansweredExtensionNamesTheNodes() {
         Lease lease = hold(false);
         a.link(0).freeze();
         a.link(1).freeze();

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who takes part in a cluster, in virtual time: who is seen, since when, and for how long after it is gone. */
+/** The member list in virtual time. */
 class MembershipTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
-    private static final Duration MOMENT = Duration.ofMillis(500); // the longest time for a vote, and some
+    private static final Duration MOMENT = Duration.ofMillis(500); // more than the node timeout
 
     private final ModelCluster cluster = new ModelCluster(3);
     private final Member a = cluster.member("a");
@@ -72,7 +72,7 @@ class MembershipTest {
     }
 
     @Test
-    void theDeadAreSeenForThreeTimesTheTtlAndNoLonger() {
+    void aCrashedMemberExpiresAfterThreeTtls() {
         joinBoth();
         watch(a);
         b.links().forEach(link -> link.down(true));
@@ -99,7 +99,7 @@ class MembershipTest {
     }
 
     @Test
-    void withoutAnyNodeWhatTheySaidHoldsUntilItsTimeIsOver() {
+    void entriesLastThroughAnOutage() {
         joinBoth();
         a.links().forEach(link -> link.down(true));
 
@@ -111,7 +111,7 @@ class MembershipTest {
     }
 
     @Test
-    void nodesThatForgotAreToldAnewWithinOneTtl() {
+    void emptiedNodesAreRefilledWithinOneTtl() {
         joinBoth();
         cluster.servers().forEach(ModelServer::flush);
 
@@ -121,7 +121,7 @@ class MembershipTest {
     }
 
     @Test
-    void nobodyIsAskedWhileNobodyWantsToKnow() {
+    void anUnusedMembershipSendsNothing() {
         cluster.pass(TTL.multipliedBy(5));
         assertThat(asked()).isZero();
         watch(a);
@@ -154,11 +154,10 @@ class MembershipTest {
 
         cluster.pass(TTL.multipliedBy(20));
 
-        assertThat(asked() - before)
-                .isBetween(2 * 20L, 2 * 24L); // earlier by a tenth at most, to go with the extensions
+        assertThat(asked() - before).isBetween(2 * 20L, 2 * 24L); // aligned with the extensions, up to a tenth earlier
     }
 
-    /** How often the first node was. */
+    /** Counts the requests to the first node. */
     private long asked() {
         return cluster.servers().get(0).count(Verb.STAND);
     }

@@ -10,13 +10,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/**
- * Throws once, at the n-th call of one of the things an engine is given: its threads, timers, random numbers, clock, nodes or
- * metrics. Everything else works, as when a machine is short of memory or threads for a moment.
- */
+/** Throws once, at the n-th call of one of an engine's dependencies, as if the machine were briefly short of memory or threads. */
 final class OneFailure {
 
-    /** What an engine is given. */
+    /** The dependencies of an engine. */
     enum Source {
         EXECUTOR,
         SCHEDULER,
@@ -26,7 +23,7 @@ final class OneFailure {
         METRICS
     }
 
-    /** What is thrown. */
+    /** The kinds of failure. */
     static final class Injected extends Error {
         private static final long serialVersionUID = 1L;
 
@@ -50,12 +47,12 @@ final class OneFailure {
         armed = true;
     }
 
-    /** Nothing counts any more. */
+    /** Stops counting calls. */
     void disarm() {
         armed = false;
     }
 
-    /** The test itself looks, which does not count. */
+    /** Calls that the test itself causes do not count. */
     <T> T unseen(Supplier<T> look) {
         boolean before = armed;
         armed = false;
@@ -199,7 +196,7 @@ final class OneFailure {
         }
     }
 
-    /** Lets time pass. What reaches a thread of a node or timer ends that one step; the thread is used again. */
+    /** Lets time pass. An exception on a node or timer thread ends only the current step. */
     static void pass(VirtualTime time, Duration duration) {
         long until = time.nanos() + duration.toNanos();
         while (time.nanos() < until) {

@@ -19,16 +19,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * An engine meets one error wherever it can: at the first call of its threads, timers, random numbers, clock, nodes or metrics, at
- * the second, and so on. Whatever the engine was doing, afterwards every future is complete, listeners know the truth, and what is
- * free can be acquired.
+ * Injects one error at each call of each dependency in turn. Afterwards every future must be complete, listeners must know
+ * the true state, and free locks must be available.
  */
 class OneFailureTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** More calls than any of the scenes makes of most things; the clock is read more often, but in the same few places. */
+    /** Covers all calls of most dependencies. The engine reads the clock more often, but in the same few places. */
     private static final int MOST = Integer.getInteger("failures", 60);
 
     /** One engine that meets the error, and another that does not. */
@@ -74,7 +73,7 @@ class OneFailureTest {
             OneFailure.pass(cluster.time(), duration);
         }
 
-        /** A user's call, which may fail at once or later, but must be over in time. */
+        /** A user's call. It may fail, but must end in time. */
         <T> CompletableFuture<T> call(Supplier<CompletionStage<T>> action) {
             CompletableFuture<T> future;
             try {
@@ -108,7 +107,7 @@ class OneFailureTest {
             assertThat(election.isLeader()).isTrue();
         }
 
-        /** Both can have what is free, one after the other, which nobody could if somebody held it and did not know. */
+        /** Both engines acquire in turn, which a leaked lease would prevent. */
         void checkLock() {
             failure.disarm();
             pass(TTL.multipliedBy(2)); // a lease whose release failed expires
@@ -121,7 +120,7 @@ class OneFailureTest {
             }
         }
 
-        /** The member leads when the other one goes, and was told so. */
+        /** The member takes over when the other one stops, and its listener hears of it. */
         void checkElection() {
             failure.disarm();
             pass(TTL.multipliedBy(3));
@@ -138,7 +137,7 @@ class OneFailureTest {
         }
     }
 
-    /** What the engine is doing when it happens. */
+    /** The engine's activity at the time of the error. */
     enum Doing {
         ACQUIRE {
             @Override

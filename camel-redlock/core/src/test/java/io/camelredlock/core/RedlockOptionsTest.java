@@ -4,7 +4,6 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.internal.round.MemberId;
 import io.camelredlock.core.internal.round.Tokens;
 import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
@@ -80,7 +79,7 @@ class RedlockOptionsTest {
 
     @ParameterizedTest(name = "ttl {0} ms: {1} ms are given up, a look may take {2} µs")
     @CsvSource({"100, 12, 2500", "1000, 12, 2500", "2000, 22, 5000"})
-    void aShortTtlAllowsForAsMuchAsCanBeMeasured(long ttl, long drift, long lookMicros) {
+    void aShortTtlGetsTheMinimumDrift(long ttl, long drift, long lookMicros) {
         RedlockOptions options =
                 RedlockOptions.builder().ttl(Duration.ofMillis(ttl)).build();
 
@@ -105,7 +104,7 @@ class RedlockOptionsTest {
 
     @ParameterizedTest
     @MethodSource("endlessPauses")
-    void aTimeBeyondAllReckoningIsTakenForAHundredYears(UnaryOperator<RedlockOptionsBuilder> change) {
+    void hugeDurationsAreCapped(UnaryOperator<RedlockOptionsBuilder> change) {
         RedlockOptions options = change.apply(RedlockOptions.builder()).build();
 
         Duration sum = options.timeout().plus(options.retryDelay()).plus(options.retryJitter());
@@ -125,8 +124,7 @@ class RedlockOptionsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("endlessTimes")
-    void aTimeBeyondAllReckoningIsRefusedByNameWhereItMakesNoSense(
-            String option, UnaryOperator<RedlockOptionsBuilder> change) {
+    void invalidHugeDurationsAreRefusedByName(String option, UnaryOperator<RedlockOptionsBuilder> change) {
         assertThatThrownBy(() -> change.apply(RedlockOptions.builder()).build())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(option);
@@ -149,8 +147,8 @@ class RedlockOptionsTest {
     void noTwoEnginesShareAMemberIdWhateverIsConfigured() {
         RedlockOptions options = RedlockOptions.builder().memberId("same").build();
 
-        String one = MemberId.makeUnique(options).memberId();
-        String other = MemberId.makeUnique(options).memberId();
+        String one = options.withUniqueMemberId().memberId();
+        String other = options.withUniqueMemberId().memberId();
 
         assertThat(one).startsWith("same-").isNotEqualTo(other);
     }
@@ -166,14 +164,14 @@ class RedlockOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"4999, 4999", "5000, 20000", "10000, 20000", "20000, 20000", "20001, 20001"})
-    void withoutMaxTtlAMemberAllowsForEveryTtlThatItCanMeet(long ttlMillis, long longestMillis) {
+    void withoutMaxTtlTheWaitCoversMixedTtls(long ttlMillis, long longestMillis) {
         Duration ttl = Duration.ofMillis(ttlMillis);
         RedlockOptions unset = RedlockOptions.builder().ttl(ttl).build();
         RedlockOptions set = RedlockOptions.builder().ttl(ttl).maxTtl(ttl).build();
         RedlockOptions strict =
                 RedlockOptions.builder().ttl(ttl).takeover(Takeover.STRICT).build();
 
-        assertThat(MemberId.makeUnique(unset).longestMaxTtl()).hasMillis(longestMillis);
+        assertThat(unset.withUniqueMemberId().longestMaxTtl()).hasMillis(longestMillis);
         assertThat(unset.maxTtl()).isEqualTo(ttl);
         assertThat(unset.drift()).isEqualTo(set.drift());
         assertThat(set.longestMaxTtl()).isEqualTo(ttl);

@@ -8,7 +8,7 @@ import io.camelredlock.core.model.ModelCluster.Member;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What a release does and says. */
+/** The effects and results of a release. */
 class ReleaseTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -23,7 +23,7 @@ class ReleaseTest {
     }
 
     @Test
-    void releaseOfAnExpiredLeaseSaysSo() {
+    void aReleaseReportsAnExpiry() {
         Lease lease = hold(false);
         cluster.pass(TTL.plusMillis(10));
 
@@ -67,7 +67,7 @@ class ReleaseTest {
     }
 
     @Test
-    void aReleaseIsOwedForAsLongAsTheLeaseWasExtended() {
+    void aPendingReleaseLastsAsLongAsTheKeys() {
         Duration longer = TTL.multipliedBy(3);
         Member b = cluster.member("b", RedlockOptions.builder().ttl(TTL).maxTtl(longer));
         Lease lease = cluster.tryAcquire(b, "orders").orElseThrow();
@@ -124,7 +124,7 @@ class ReleaseTest {
     }
 
     @Test
-    void workIsToldWhenItsEngineIsClosed() {
+    void closingTheEngineAbortsTheWork() {
         Lease lease = hold(true);
         AbortSignal signal = AbortSignal.of(lease);
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Work that is begun only if enough of a lease, or of a leadership, is left for it. */
+/** Work starts only if the lease or leadership has enough time left. */
 class RunIfValidTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -45,9 +45,9 @@ class RunIfValidTest {
     }
 
     @Test
-    void nothingRunsUnderALeaseThatIsLostHoweverLittleIsAskedFor() {
+    void aLostLeaseRunsNothing() {
         Lease lease = hold();
-        cluster.time().pause(TTL); // no timer has told yet
+        cluster.time().pause(TTL); // no timer has fired yet
 
         assertThatThrownBy(() -> lease.runIfValid(Duration.ZERO, runs::incrementAndGet))
                 .isInstanceOfSatisfying(
@@ -66,7 +66,7 @@ class RunIfValidTest {
     }
 
     @Test
-    void moreTimeThanCanBeCountedIsMoreThanIsLeft() {
+    void aHugeMinimumDoesNotOverflow() {
         assertThatThrownBy(() -> hold().runIfValid(Duration.ofSeconds(Long.MAX_VALUE), runs::incrementAndGet))
                 .isInstanceOf(ValidityTooShortException.class);
     }

@@ -10,10 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/**
- * An engine on one node, whose threads an {@link Interleavings} leads: those of its users, {@code node}, on which commands are
- * executed and answered, and {@code timers}.
- */
+/** An engine on one node. {@link Interleavings} schedules its threads: the callers, {@code node} and {@code timers}. */
 final class SteppedEngine implements Node, Ticker, Scheduler {
 
     static final Duration TTL = Duration.ofSeconds(3);
@@ -46,7 +43,7 @@ final class SteppedEngine implements Node, Ticker, Scheduler {
         return (HeldLease) redlock.tryAcquire("orders").orElseThrow();
     }
 
-    /** What the node agreed to, in its order. */
+    /** The commands that succeeded on the node, in order. */
     List<Verb> executed() {
         return executed;
     }
@@ -56,7 +53,7 @@ final class SteppedEngine implements Node, Ticker, Scheduler {
         return !owner.isEmpty();
     }
 
-    /** Lets time pass and every timer come, due or not: they must look at the clock themselves. */
+    /** Lets time pass and fires all timers, even early: their tasks must check the clock. */
     void pass(Duration time) {
         now += time.toNanos();
         List.copyOf(timers).forEach(this::comeSoon);
@@ -80,7 +77,7 @@ final class SteppedEngine implements Node, Ticker, Scheduler {
         return 1;
     }
 
-    /** Who comes within {@link #SOON} may come at any time. */
+    /** A timer that is due within {@link #SOON} may fire at any time. */
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
         timers.add(task);

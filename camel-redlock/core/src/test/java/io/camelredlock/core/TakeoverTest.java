@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new holder after nodes lost their memory or their clocks stepped: whom it waits for, and how (S-T). */
+/** The takeover wait after a loss of data or a clock step (S-T). */
 class TakeoverTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
     private static final Duration TTL = Duration.ofSeconds(3);
-    private static final Duration WAIT = Duration.ofMillis(3032); // and 1 % and 2 ms
+    private static final Duration WAIT = Duration.ofMillis(3032); // ttl plus drift
 
     private final ModelCluster cluster = new ModelCluster(3);
     private final Member a = cluster.member("a");
@@ -46,14 +46,14 @@ class TakeoverTest {
     }
 
     @Test
-    void aMinorityThatForgotCostsNothing() {
+    void aMinorityMayLoseItsData() {
         forget(2);
 
         assertThat(cluster.tryAcquire(a, "orders")).isPresent();
     }
 
     @Test
-    void afterAMajorityForgotTheNextHolderWaitsUntilTheLastOneIsOver() {
+    void anEmptiedMajorityCausesAWait() {
         Lease held = cluster.tryAcquire(a, "orders").orElseThrow();
         forget(0, 1, 2);
 
@@ -86,7 +86,7 @@ class TakeoverTest {
     @Test
     void knowingTheNewDataShortensTheWait() {
         forget(0, 1, 2);
-        contend(b, Duration.ZERO).handle((lease, failure) -> failure); // sees it, and has it marked
+        contend(b, Duration.ZERO).handle((lease, failure) -> failure); // writes the marker
         cluster.pass(Duration.ofSeconds(2));
 
         assertThat(cluster.await(
@@ -95,7 +95,7 @@ class TakeoverTest {
     }
 
     @Test
-    void aWaitLongerThanTheTimeOutIsRefusedAtOnceAndLeavesNoKey() {
+    void aWaitBeyondTheTimeoutIsRefused() {
         forget(0, 1, 2);
 
         Throwable failure = cluster.awaitFailure(contend(b, Duration.ofSeconds(2)));
@@ -123,7 +123,7 @@ class TakeoverTest {
     }
 
     @Test
-    void keysThatVanishedAreNoticedByTheNextTakerAndByTheOneAfter() {
+    void laterAttemptsAlsoNoticeVanishedKeys() {
         assertThat(cluster.tryAcquire(a, "orders")).isPresent();
         cluster.pass(Duration.ofMillis(10));
         cluster.servers().forEach(server -> server.delete(ORDERS));
@@ -157,7 +157,7 @@ class TakeoverTest {
     }
 
     @Test
-    void nodesThatDoNotTellWhoTheyAreAreNotWaitedFor() {
+    void nodesWithoutAnIdentityDoNotVote() {
         cluster.servers().subList(0, 2).forEach(server -> {
             server.showMemory(false);
             server.neverClean("no permission for INFO");
@@ -202,7 +202,7 @@ class TakeoverTest {
     }
 
     @Test
-    void closingDuringTheWaitReturnsWhenAllIsGivenBack() {
+    void closingDuringTheWaitReleasesTheKeys() {
         forget(0, 1, 2);
         CompletableFuture<Optional<Lease>> attempt = contend(b, Duration.ofSeconds(30));
         cluster.pass(Duration.ofSeconds(1));
@@ -215,7 +215,7 @@ class TakeoverTest {
     }
 
     @Test
-    void keysLostDuringTheWaitEndItAndItBeginsAnew() {
+    void losingTheKeysRestartsTheWait() {
         forget(0, 1, 2);
         CompletableFuture<Optional<Lease>> attempt = contend(b, Duration.ofSeconds(30));
         cluster.pass(Duration.ofSeconds(2));
@@ -228,7 +228,7 @@ class TakeoverTest {
     }
 
     @Test
-    void theTokenIsMintedAfterTheWaitSoThatNobodyHasAHigherOne() {
+    void theTokenIsMintedAfterTheWait() {
         forget(0, 1, 2);
         CompletableFuture<Optional<Lease>> attempt = contend(b, Duration.ofSeconds(30));
         cluster.pass(Duration.ofSeconds(2));
@@ -272,6 +272,6 @@ class TakeoverTest {
         }
     }
 
-    /** Wants to know nothing. */
+    /** Ignores all events. */
     private static final class Quiet implements ElectionListener {}
 }

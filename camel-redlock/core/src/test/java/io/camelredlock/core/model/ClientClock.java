@@ -58,7 +58,7 @@ public final class ClientClock implements Ticker, Scheduler {
                 isPaused() ? pausedUntil - time.nanos() : periodNanos);
     }
 
-    /** Something from outside reaches the process: at once, or when its pause is over. */
+    /** Delivers an event to the process, after its pause if it is paused. */
     public void receive(Runnable message) {
         if (isPaused()) {
             new Task(message).run();
@@ -74,19 +74,19 @@ public final class ClientClock implements Ticker, Scheduler {
         try {
             task.run();
         } catch (Exhaustion.NoMemory | Exhaustion.Broken simulated) {
-            // ends what this thread was about to do, and no more
+            // ends only this task
         } finally {
             running = wasRunning;
             steps++;
         }
     }
 
-    /** Whether it does something just now. */
+    /** Whether the process is running a task. */
     public boolean isRunning() {
         return running;
     }
 
-    /** How much it has done so far: as long as that stays the same, nothing in it changes but the time. */
+    /** Counts the tasks so far. The state of the process changes only with this count. */
     public long steps() {
         return steps;
     }
@@ -97,7 +97,7 @@ public final class ClientClock implements Ticker, Scheduler {
         pausedUntil = until;
     }
 
-    /** How long it has not been paused so far; less while it is. */
+    /** The time so far without pauses. A current pause is deducted in full. */
     public long awakeNanos() {
         return time.nanos() - pausedNanos;
     }

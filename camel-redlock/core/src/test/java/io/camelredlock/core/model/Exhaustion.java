@@ -7,8 +7,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.random.RandomGenerator;
 
 /**
- * What a machine at its limits does to the engine of one process: there is no thread for a callback, or no memory for a timer or a
- * random number. It throws only while the process does something, not while the referee asks.
+ * Simulates a machine without threads or memory for callbacks, timers or random numbers. It throws only in tasks of the
+ * process, never for the referee.
  */
 public final class Exhaustion implements Executor, Scheduler, RandomGenerator {
 
@@ -30,7 +30,7 @@ public final class Exhaustion implements Executor, Scheduler, RandomGenerator {
         }
     }
 
-    /** What fails. */
+    /** The dependencies that can fail. */
     public enum Kind {
         THREADS_WITH_ERROR,
         THREADS_WITH_EXCEPTION,
@@ -44,13 +44,13 @@ public final class Exhaustion implements Executor, Scheduler, RandomGenerator {
     private final RandomGenerator random;
     private Kind kind = Kind.NOTHING;
 
-    /** {@code random}: where numbers come from otherwise. */
+    /** Delegates to {@code random} while nothing fails. */
     public Exhaustion(ClientClock clock, RandomGenerator random) {
         this.clock = clock;
         this.random = random;
     }
 
-    /** From now on. */
+    /** Starts the failure. */
     public void set(Kind next) {
         kind = next;
     }

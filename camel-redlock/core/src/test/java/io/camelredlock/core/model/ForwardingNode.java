@@ -5,7 +5,7 @@ import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
 
-/** Leaves to another node whatever a test does not want to see or change. */
+/** Delegates to another node. Tests override single methods. */
 public interface ForwardingNode extends Node {
 
     Node link();

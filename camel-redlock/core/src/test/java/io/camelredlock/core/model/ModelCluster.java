@@ -84,7 +84,7 @@ public final class ModelCluster {
         time.pass(duration);
     }
 
-    /** How many servers say the lock is held. */
+    /** Counts the servers on which the lock is held. */
     public long holders(String lock) {
         return servers.stream()
                 .filter(server -> server.isHeld(Resource.lock(lock)))
@@ -99,7 +99,7 @@ public final class ModelCluster {
         }
     }
 
-    /** What the stage came to, letting at most so much time pass; fails if that is not enough. */
+    /** Lets time pass until the stage completes, and fails if that takes too long. */
     public <T> T await(CompletionStage<T> stage, Duration atMost) {
         CompletableFuture<T> future = stage.toCompletableFuture();
         long until = time.nanos() + atMost.toNanos();
@@ -114,7 +114,7 @@ public final class ModelCluster {
         return await(stage, Duration.ofSeconds(1));
     }
 
-    /** What the stage failed with. */
+    /** Awaits the stage and returns its failure. */
     public Throwable awaitFailure(CompletionStage<?> stage) {
         return await(stage.handle((value, failure) -> {
             assertThat(failure).as("failure instead of %s", value).isNotNull();

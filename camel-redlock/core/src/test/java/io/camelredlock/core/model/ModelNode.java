@@ -93,7 +93,7 @@ public final class ModelNode implements Node {
         wire.delay(eachWayNanos);
     }
 
-    /** Not connected; what was under way is answered as failed, executed or not. */
+    /** Disconnects or reconnects. Commands in flight fail, whether or not the server executes them. */
     public void down(boolean value) {
         boolean back = down && !value;
         down = value;
@@ -109,7 +109,7 @@ public final class ModelNode implements Node {
         }
     }
 
-    /** The next connection: what is still under way on the last one may arrive behind what is sent from now on. */
+    /** Lets commands in flight arrive after later ones, as across a reconnect. */
     public void forgetOrder() {
         wire.forgetOrder();
     }
@@ -170,13 +170,13 @@ public final class ModelNode implements Node {
         return Optional.empty();
     }
 
-    /** The process ended: nothing is told to it any more. */
+    /** Stops all deliveries, because the process has ended. */
     public void leave() {
 
         server.detach(this);
     }
 
-    /** Says when a grant arrives that is under way, or still to be given, now. */
+    /** Runs the action when a grant arrives that is outstanding now. */
     public void noteLate(Runnable lateGrant) {
         for (Call call : outstanding) {
             if (call.command().verb() == Verb.ACQUIRE) {
@@ -190,7 +190,7 @@ public final class ModelNode implements Node {
         return knowsClock;
     }
 
-    /** Looks at the server from time to time, unasked. */
+    /** Samples the server periodically. */
     public void checkEvery(Duration period) {
         client.repeat(this::check, period.toNanos());
     }

@@ -48,7 +48,7 @@ final class ModelScript {
         };
     }
 
-    /** The resources whose release is told. */
+    /** The resources whose release the server publishes. */
     List<Resource> released() {
         return released;
     }
@@ -111,7 +111,7 @@ final class ModelScript {
         long limit = (now + DAY_MILLIS) * 1024;
         for (int i = 0; i < command.fences().size(); i++) {
             long counter = store.meta(command.resources().get(i)).counter();
-            if (counter > limit || floors && command.fences().get(i) > limit) {
+            if (counter > limit || (floors && command.fences().get(i) > limit)) {
                 return Answer.ineligible(
                         "the fencing counter of " + command.resources().get(i) + " is out of range");
             }
@@ -165,7 +165,7 @@ final class ModelScript {
         store.remove(resource);
         released.add(resource);
         long latest = now + longest;
-        long expiry = Math.min(own.endMillis(), latest); // which clients that are not ours do not note
+        long expiry = Math.min(own.endMillis(), latest); // other libraries record no end
         long end = expiry > meta.endMillis() + CACHED_CLOCK_MILLIS ? expiry : meta.endMillis();
         long gone = Math.min(Math.max(meta.vanishedMillis(), end), latest);
         store.put(resource, new ModelStore.Meta(meta.counter(), meta.member(), meta.endMillis(), gone));

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Redis master as far as the engine can tell: what the scripts do, in data and virtual time, with a clock of its own and a
- * data it can lose. Kept honest by running the same commands against a real one. Not safe for use by several threads.
+ * A Redis master in virtual time, with its own clock and data that it can lose. {@code ModelAgainstRedisIT} compares it with
+ * a real one. Not thread-safe.
  */
 public final class ModelServer {
 
@@ -43,7 +43,7 @@ public final class ModelServer {
     private String runId = "";
     private String replicationId = "";
     private String neverClean = "";
-    private boolean showsMemory = true;
+    private boolean showsIdentity = true;
     private Runnable whenExecuted = () -> {};
     private List<Token> minted = List.of();
     private boolean isReplica;
@@ -53,7 +53,7 @@ public final class ModelServer {
     private long heals;
     private long waits;
 
-    /** Empty, with a marker that says it has been so for long. */
+    /** Creates an empty server with an old marker. */
     public ModelServer(VirtualTime time, String name) {
         this(time, name, 0);
     }
@@ -78,7 +78,7 @@ public final class ModelServer {
         links.remove(link);
     }
 
-    /** Which of its connections it is. */
+    /** Returns the number of the connection. */
     public int attach(ModelNode link) {
         links.add(link);
         return ++attached;
@@ -89,7 +89,7 @@ public final class ModelServer {
         longestMillis = ttl.toMillis();
     }
 
-    /** What its clock shows. */
+    /** The time on the server's clock. */
     public long nowMillis() {
         return time.wallMillis() + steppedMillis;
     }
@@ -115,7 +115,7 @@ public final class ModelServer {
         snapshot = store.copy();
     }
 
-    /** A restart that finds what was saved last. */
+    /** Restarts from the last snapshot. */
     public void rewind() {
         restart();
         store = snapshot == null ? new ModelStore() : snapshot.copy();
@@ -170,20 +170,20 @@ public final class ModelServer {
         return migrating && !resources.stream().allMatch(this::isHeld) ? ASK : "";
     }
 
-    /** What had expired is gone for good, also if the clock is set back. */
+    /** Steps the clock. Expired keys stay gone even if it steps back. */
     public void stepClock(Duration ahead) {
         store.expire(nowMillis());
         steppedMillis += ahead.toMillis();
     }
 
-    /** Why it can never be relied on; empty again if it can. */
+    /** Sets the reason why its grants are never clean; empty for none. */
     public void neverClean(String reason) {
         neverClean = reason;
     }
 
-    /** Whether it may be asked who it is. */
+    /** Sets whether the server reveals its identity. */
     public void showMemory(boolean value) {
-        showsMemory = value;
+        showsIdentity = value;
     }
 
     /** Another client, one of another library maybe, takes the resource. */
@@ -194,12 +194,12 @@ public final class ModelServer {
         store.put(resource, new ModelStore.Meta(meta.counter(), member, end, meta.vanishedMillis()));
     }
 
-    /** The key is deleted behind everybody's back. */
+    /** Deletes the key without notifying anybody. */
     public void delete(Resource resource) {
         store.remove(resource);
     }
 
-    /** The key and all that is kept beside it. */
+    /** Deletes the key and its metadata. */
     public void deleteAll(Resource resource) {
         store.remove(resource);
         store.removeMeta(resource);
@@ -216,6 +216,14 @@ public final class ModelServer {
                 .map(own -> Duration.ofMillis(own.endMillis() - nowMillis()));
     }
 
+    public Optional<String> token(Resource resource) {
+        return Optional.ofNullable(store.own(resource, nowMillis())).map(ModelStore.Own::token);
+    }
+
+    public String forcedToken(Resource resource) {
+        return store.forced(resource);
+    }
+
     public String lastHolder(Resource resource) {
         return store.meta(resource).member();
     }
@@ -230,36 +238,37 @@ public final class ModelServer {
         return isHeld(resource) && meta.member().equals(member) && meta.counter() >= fence;
     }
 
-    /** How often it was asked this. */
+    /** Counts the commands with this verb. */
     public long count(Verb verb) {
         return counts[verb.ordinal()];
     }
 
-    /** How many grants it got back after it had lost them. */
+    /** Counts the successful heals. */
     public long heals() {
         return heals;
     }
 
-    /** How many leases minted their tokens anew here, after a wait. */
+    /** Counts the leases that minted tokens after a takeover wait. */
     public long waits() {
         return waits;
     }
 
-    /** Is run after every command. */
+    /** Runs the action after every command. */
     public void whenExecuted(Runnable action) {
         whenExecuted = action;
     }
 
-    /** Replaces the marker if it still is the expected one, for the server and data the writer took this for (S-T2). */
+    /** Replaces the marker by compare-and-set, with the identity that the writer saw (S-T2). */
     public void mark(Incarnation seen, String random) {
         if (!isReplica && store.marker().equals(seen.marker())) {
             store.mark(random + ":" + seen.runId() + ":" + seen.replicationId() + ":" + nowMillis());
         }
     }
 
-    /** Who it is, and what its clock shows, without a command. */
+    /** Returns the server's identity and time. */
     public Evidence check() {
-        Incarnation now = new Incarnation(store.marker(), showsMemory ? runId : "", showsMemory ? replicationId : "");
+        Incarnation now =
+                new Incarnation(store.marker(), showsIdentity ? runId : "", showsIdentity ? replicationId : "");
         shown = now.equals(shown) ? shown : now; // the same object is faster to compare
         return new Evidence(shown, new ClockSample(nowMillis(), 0, 0), false, neverClean);
     }

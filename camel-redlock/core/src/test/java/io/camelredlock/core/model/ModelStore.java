@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a {@link ModelServer}: what a restart, a flush or an old snapshot changes. */
+/** The keys of a {@link ModelServer}. */
 public final class ModelStore {
 
     /** A string with an expiry: the token that owns a resource. */
     public record Own(String token, long endMillis) {
 
-        /** What tells it from others without the token, as {@code redis.sha1hex} does. */
+        /** Identifies the grant without revealing the token, like {@code redis.sha1hex}. */
         public String name() {
             try {
                 MessageDigest digest = MessageDigest.getInstance("SHA-1");
@@ -29,7 +29,7 @@ public final class ModelStore {
         }
     }
 
-    /** The hash beside it. Numbers that are not there are 0, as no counter and no time is. */
+    /** The meta hash. A missing number is 0. */
     record Meta(long counter, String member, long endMillis, long vanishedMillis) {
 
         static final Meta NONE = new Meta(0, "", 0, 0);
@@ -93,12 +93,12 @@ public final class ModelStore {
         forced.put(resource, token);
     }
 
-    /** Who stands there, and until when. */
+    /** The registered members and their expiry times. */
     Map<String, Long> members() {
         return members;
     }
 
-    /** The same, without those whose time is over, and none for longer than that. */
+    /** The unexpired members, with their time capped. */
     List<Answer.Member> standing(long nowMillis, long mostMillis) {
         members.values().removeIf(end -> end <= nowMillis);
         members.replaceAll((member, end) -> Math.min(end, nowMillis + mostMillis));

@@ -5,7 +5,7 @@ import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Ticker;
 import java.time.Duration;
 
-/** A clock and timers that move only when told to; one thread, and the same order of events every time. */
+/** A clock and timers that the test advances. Events run on one thread in a reproducible order. */
 public final class VirtualTime implements Ticker, Scheduler {
 
     private static final long EPOCH_MILLIS = 1_750_000_000_000L;
@@ -29,17 +29,17 @@ public final class VirtualTime implements Ticker, Scheduler {
         return events.add(now, delayNanos, task, false);
     }
 
-    /** Like {@link #schedule}, for what goes on for ever and is no part of what is tested. */
+    /** Like {@link #schedule}, for endless background tasks that {@link #timers} does not count. */
     public void background(Runnable task, long delayNanos) {
         events.add(now, delayNanos, task, true);
     }
 
-    /** Is run after every event. */
+    /** Runs the action after every event. */
     public void afterEach(Runnable check) {
         afterEach = check;
     }
 
-    /** Lets time pass, and everything happen that is due meanwhile. */
+    /** Advances the clock and runs the events that are due. */
     public void pass(Duration time) {
         long until = now + time.toNanos();
         while (events.isDue(until)) {
@@ -51,12 +51,12 @@ public final class VirtualTime implements Ticker, Scheduler {
         now = until;
     }
 
-    /** The process is paused: time passes and nothing runs. What was due runs when time next passes. */
+    /** Advances the clock without running events. They run when time next passes. */
     public void pause(Duration time) {
         now += time.toNanos();
     }
 
-    /** How many timers wait that were not cancelled. */
+    /** Counts the pending timers. */
     public long timers() {
         return events.inForeground();
     }

@@ -19,7 +19,7 @@ enum Mutant {
     VALIDITY_FROM_THE_REPLY(
             "ExtensionRound", "limit(deadline,", "limit(lease.startExtension(lease.validity()),", "CLASSIC"),
     SHORTER_TTL_COUNTS_WHEN_ANSWERED(
-            "LeaseState", "deadline = reachable;", "", "LeaseTest#aShorterTtlTakesEffectAtOnceWhateverTheNodesAnswer"),
+            "LeaseState", "deadline = reachable;", "", "LeaseTest#aShorterTtlTakesEffectAtOnce"),
     LATE_SUCCESS_REVIVES("ExtensionRound", "!lease.isValid()", "lease.hasEnded()", "CLASSIC"),
     RELEASE_STOPS_AT_A_QUORUM(
             "Releaser",
@@ -36,7 +36,7 @@ enum Mutant {
             "TakeoverWait",
             "lease.mint()",
             "CompletableFuture.completedFuture(Optional.of(lease.state().fences()))",
-            "TakeoverTest#theTokenIsMintedAfterTheWaitSoThatNobodyHasAHigherOne"),
+            "TakeoverTest#theTokenIsMintedAfterTheWait"),
     WAIT_RETRIES_FOR_EVER(
             "TakeoverWait",
             "> trust.rule().waitNanos()",
@@ -44,14 +44,14 @@ enum Mutant {
             "StuckTakeoverTest#aWaitThatCannotMintStartsOver"),
     CLOCK_GUARD_OFF(
             "ClockSkewDetector",
-            "if (!outOfSight && !steppedBack && spread() <= toleranceNanos) {",
+            "if (!hasGap && !steppedBack && spread() <= toleranceNanos) {",
             "if (toleranceNanos > 0) {",
             "GUARDED"),
     PROCESSES_START_RIGHT_AFTER_A_STEP(
             "Faults", "quietUntil = time.nanos() + windowNanos;", "quietUntil = time.nanos();", "GUARDED"),
     VANISHED_KEYS_IGNORED(
             "NodeHistory",
-            "if (shown.vanished() || vanished && isWithinWindow(vanishedNanos, atNanos)) {",
+            "if (shown.vanished() || (vanished && isWithinWindow(vanishedNanos, atNanos))) {",
             "if (atNanos < 0) {",
             "GUARDED"),
     VANISHED_KEYS_FORGOTTEN_BY_RELEASE(
@@ -59,7 +59,7 @@ enum Mutant {
             "new ModelStore.Meta(meta.counter(), \"\", 0, meta.vanishedMillis())",
             "new ModelStore.Meta(meta.counter(), \"\", 0, 0)",
             "GUARDED"),
-    NEW_MEMORY_TAKEN_FOR_OLD(
+    NEW_DATA_TAKEN_FOR_OLD(
             "NodeHistory",
             "if (!Incarnations.isContinuedBy(known, incarnation)) {",
             "if (!Incarnations.isKnown(known)) {",
@@ -73,7 +73,7 @@ enum Mutant {
             "LeaseCopies",
             "            provisional.set(node);",
             "            full.set(node);",
-            "LeaseCopiesTest#aHealedNodeHasNoVoteBeforeARoundThatBeganLaterMadeItFull"),
+            "LeaseCopiesTest#aHealedNodeCountsOnlyAfterALaterRound"),
     GIVER_GOES_ON_HOLDING(
             "HeldLease",
             "state.end(Losses.HANDED_OVER);\n        if (state.loss() != Losses.HANDED_OVER)",
@@ -84,11 +84,11 @@ enum Mutant {
             "grants::hold",
             "own -> grants.hold(handover.resources().stream().map(Handover.Held::fence).toList())",
             "CLASSIC"),
-    ADOPTED_FROM_ANOTHER_MEMORY(
+    ADOPTED_FROM_OTHER_DATA(
             "AdoptRound",
             "return Votes.ifKept(vote, share(node)",
             "return Votes.ifKept(vote, nodes.size() > 0 || share(node)",
-            "AdoptRoundTest#aNodeThatForgotTheLeaseDoesNotCountEvenIfItShowsItAgain"),
+            "AdoptRoundTest#aKeyFromAnOldSnapshotDoesNotCount"),
     LOWEST_COUNTER_IS_THE_TOKEN(
             "FencingAgreement",
             "Math.max(one.get(i), other.get(i))",
@@ -102,9 +102,9 @@ enum Mutant {
     ANY_WALL_CLOCK_BELIEVED("ModelScript", "Math.min(proposal, (now + slack) * 1024 + 1023)", "proposal", "STRICT"),
     STEP_UNDONE_UNSEEN(
             "ClockSkewDetector",
-            "!outOfSight && !steppedBack && spread()",
-            "!outOfSight && spread()",
-            "NodeHistoryTest#aStepThatOnlyASlowAnswerShowedWasUndoneIfTheNextQuickOneShowsNone"),
+            "!hasGap && !steppedBack && spread()",
+            "!hasGap && spread()",
+            "NodeHistoryTest#undoingAStepIsAnotherStep"),
     TWO_REASONS_FOR_ONE_END(
             "LeaseState",
             "if (loss.compareAndSet(null, why)) {",
@@ -114,25 +114,18 @@ enum Mutant {
             "InlineSerialExecutor",
             "if (waiting.getAndIncrement() == 0) {",
             "boolean idle = waiting.get() == 0;\n        waiting.incrementAndGet();\n        if (idle) {",
-            "InterleavingTest#tasksOfOneSerialNeverOverlapAndNoneIsForgotten"),
+            "InterleavingTest#serialTasksAllRunAndNeverOverlap"),
     HANDED_OVER_THOUGH_RELEASED(
             "HeldLease",
             "state.loss() != Losses.HANDED_OVER",
             "!state.hasEnded()",
             "InterleavingTest#aGiverDoesNotReleaseAHandedOverLease"),
     NODES_THAT_DID_NOT_COUNT_FOR_THE_GIVER_COUNT(
-            "AdoptRound",
-            "        granted.and(full);\n",
-            "",
-            "AdoptRoundTest#aNodeThatDidNotCountForTheGiverDoesNotCountForTheAdopter"),
+            "AdoptRound", "        granted.and(full);\n", "", "AdoptRoundTest#aProvisionalNodeDoesNotCount"),
     OUTDATED_HEAL_COUNTS(
-            "LeaseCopies",
-            " && token(node).equals(under)",
-            "",
-            "LeaseCopiesTest#theLateAnswerOfAHealSaysNothingOnceAnotherHealIsOnItsWay"),
-    HEALED_AFTER_THE_END(
-            "Healer", "|| !lease.isValid()", "", "NothingBehindReleaseTest#nothingIsSentForALeaseOnceItIsHandedOver"),
-    SECOND_LOOK_IGNORES_CHANGED_DATA(
+            "LeaseCopies", " && token(node).equals(under)", "", "LeaseCopiesTest#anOutdatedHealDoesNotCount"),
+    HEALED_AFTER_THE_END("Healer", "|| !lease.isValid()", "", "CommandsAfterReleaseTest#nothingIsSentAfterAHandover"),
+    RECHECK_IGNORES_CHANGED_DATA(
             "ClockRecheck",
             "return Votes.ifKept(vote, grants.isSameData(node, vote));",
             "return vote;",
@@ -143,20 +136,22 @@ enum Mutant {
             "if (timedOut) {",
             "AcquireAttemptTest#aTimerThatFiresEarlyEndsNoWait"),
     UNCOUNTED_NODES_RAISED_AFTER_THE_WAIT(
-            "HeldLease",
-            "counted.get(node)",
-            "node >= 0",
-            "AcquireAttemptTest#afterTheWaitOnlyNodesThatCountedMayAgreeOnTheToken"),
+            "HeldLease", "counted.get(node)", "node >= 0", "AcquireAttemptTest#onlyCountedNodesAreRaisedAfterTheWait"),
     TOO_LATE_AFTER_THE_RAISE(
             "GrantedNodes",
             "if (isTooLate()) {",
             "if (held) {",
-            "AcquireAttemptTest#aPauseWhileTheTokenIsRaisedMayLastLongerThanTheLease"),
+            "AcquireAttemptTest#aPauseDuringTheRaiseFailsTheAttempt"),
     LAST_SECOND_OF_A_VANISHED_KEY_IGNORED(
             "ModelScript",
             "vanishedMillis() > now + CACHED_CLOCK_MILLIS;",
             "vanishedMillis() > now + 1_000;",
             "AcquireAttemptTest#aKeyThatVanishedShortlyBeforeItsEndIsWaitedFor"),
+    FORCE_REMOVES_A_LATER_HOLDER("ModelScript", "(command.tokens().isEmpty() ||", "(true ||", "GUARDED"),
+    FORCE_LEAVES_NO_EVIDENCE(
+            "ModelScript", "meta.member(), meta.endMillis(), gone)", "meta.member(), 0, 0)", "GUARDED"),
+    LATE_EXTENSION_SHORTENS_THE_KEY(
+            "ModelScript", "ttlMillis(), kept)", "ttlMillis(), 0)", "LateCommandTest#aLateExtensionShortensNoKey"),
     WRONG_CLOCKS_COUNT(
             "NodeClocks",
             "return offMillis > slack ||",
@@ -168,12 +163,9 @@ enum Mutant {
             "ListenerQueue",
             "timers.after(RETRY_NANOS, this::submit);",
             "",
-            "FailingThreadsTest#aLossIsToldAsSoonAsThereIsAThreadAndTheMemberCompetesAgain"),
+            "FailingThreadsTest#aLossIsReportedOnceThreadsReturn"),
     LISTENER_ADDED_AT_THE_END_FORGOTTEN(
-            "LeaseState",
-            "runEndActions(); //",
-            "//",
-            "InterleavingTest#aLeaseThatIsOverStaysSoAndItsListenerIsToldOnce");
+            "LeaseState", "runEndActions(); //", "//", "InterleavingTest#anExpiryIsFinalAndReportedOnce");
 
     private final Mutation mutation;
 

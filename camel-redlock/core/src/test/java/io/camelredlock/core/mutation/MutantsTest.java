@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,7 +76,7 @@ class MutantsTest {
     private String noticed(String by) throws Exception {
         List<URL> path = new ArrayList<>();
         path.add(classes.toUri().toURL());
-        for (String entry : CLASS_PATH.split(File.pathSeparator)) {
+        for (String entry : CLASS_PATH.split(File.pathSeparator, -1)) {
             path.add(url(entry));
         }
         try (URLClassLoader world =
@@ -102,11 +103,25 @@ class MutantsTest {
         Method method = type.getDeclaredMethod(name);
         constructor.setAccessible(true);
         method.setAccessible(true);
+        Object instance = constructor.newInstance();
+        setUp(instance);
         try {
-            method.invoke(constructor.newInstance());
+            method.invoke(instance);
             return "";
         } catch (InvocationTargetException failed) {
             return String.valueOf(failed.getCause()).lines().limit(5).toList().toString();
+        }
+    }
+
+    /** A test without its set-up would fail whatever the mutant does. Its annotations belong to another class loader. */
+    private static void setUp(Object test) throws ReflectiveOperationException {
+        for (Method method : test.getClass().getDeclaredMethods()) {
+            if (Stream.of(method.getAnnotations())
+                    .anyMatch(
+                            annotation -> annotation.annotationType().getName().equals(BeforeEach.class.getName()))) {
+                method.setAccessible(true);
+                method.invoke(test);
+            }
         }
     }
 

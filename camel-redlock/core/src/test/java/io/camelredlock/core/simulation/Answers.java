@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What engines promised to answer in one schedule, and by when: a future that is never completed leaves its caller waiting. */
+/** Tracks the futures of one schedule, each of which must complete in time. */
 final class Answers {
 
     /** {@code awakeNanos}: how long the process must have been awake until then. */
@@ -22,19 +22,19 @@ final class Answers {
     private final Duration grace;
     private final List<Awaited> awaited = new ArrayList<>();
 
-    /** {@code grace}: how much longer than it was asked to wait an engine may take. */
+    /** An engine may exceed a timeout by {@code grace}. */
     Answers(Duration grace) {
         this.grace = grace;
     }
 
-    /** The same future, which must be completed when the process has been awake for so long, and the grace. */
+    /** Returns the future, and expects it to complete within this time plus the grace. Pauses do not count. */
     <T> CompletionStage<T> expect(String what, ClientClock clock, Duration timeout, CompletionStage<T> answer) {
         long due = clock.awakeNanos() + timeout.plus(grace).toNanos();
         awaited.add(new Awaited(what, clock, due, answer.toCompletableFuture()));
         return answer;
     }
 
-    /** What should have been answered by now. */
+    /** Describes the overdue futures. */
     List<String> overdue() {
         return awaited.stream()
                 .filter(Awaited::isOverdue)

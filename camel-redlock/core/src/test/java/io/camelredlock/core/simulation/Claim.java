@@ -2,13 +2,12 @@
 package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Loss;
 import io.camelredlock.core.Resource;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What a process holds, as its user is told: a lease, or a term of leadership. */
+/** A lease or a term of leadership, as its user sees it. */
 public interface Claim {
 
     /** The fencing token of each resource. */
@@ -17,9 +16,6 @@ public interface Claim {
     boolean isValid();
 
     Duration remaining();
-
-    /** Whether it ended because an operator removed it. */
-    boolean isForced();
 
     static Claim of(Lease lease) {
         return new OfLease(
@@ -37,13 +33,6 @@ public interface Claim {
         @Override
         public Duration remaining() {
             return lease.remaining();
-        }
-
-        @Override
-        public boolean isForced() {
-            return lease.loss()
-                    .filter(loss -> loss.reason() == Loss.Reason.FORCE_RELEASED)
-                    .isPresent();
         }
     }
 }

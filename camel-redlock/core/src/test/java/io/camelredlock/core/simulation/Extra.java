@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Simulation} may have beside the faults that every schedule has. Each is drawn for one schedule in eight, from a
- * random source of its own: the other faults stay as frequent as they are without it.
+ * Optional features of a {@link Simulation}. Each is drawn for one schedule in eight, from a separate random source so that
+ * the other faults stay as frequent.
  */
 enum Extra {
     /** Two, four or six nodes. */
@@ -19,9 +19,9 @@ enum Extra {
     SEVERAL_RESOURCES,
     /** Some processes elect a leader. */
     ELECTION,
-    /** An operator removes by force what others hold. */
+    /** An operator forces releases. */
     OPERATOR,
-    /** Connections stall and are replaced; what was sent on the old one arrives behind what the new one brings. */
+    /** Connections stall and are replaced. Their commands arrive after those of the new connection. */
     LATE_COMMANDS,
     /** The clocks of a minority of nodes are constantly wrong. */
     WRONG_CLOCK,
@@ -38,11 +38,13 @@ enum Extra {
     /** The nodes are the three cells of a Redis Cluster. */
     CLUSTER,
     /** Each node is one address that follows its master. */
-    ADDRESS;
+    ADDRESS,
+    /** Each hand-over string reaches all processes at the same moment. */
+    RIVAL_ADOPTERS;
 
     private static final int ONE_IN = 8;
 
-    /** Those of the schedule of this seed, among these. */
+    /** Draws the extras for this seed. */
     static Set<Extra> draw(long seed, Set<Extra> from) {
         SplittableRandom random = new SplittableRandom(31 * seed);
         Set<Extra> drawn = EnumSet.noneOf(Extra.class);

@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 /** The faults among the {@link Extra}s: each kind at random moments of its own, beside those of {@link Faults}. */
 final class ExtraFaults {
 
-    private static final long MILLI = 1_000_000;
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     private final Set<Extra> extras;
@@ -27,7 +26,7 @@ final class ExtraFaults {
     private final long ttlMillis;
     private boolean over;
 
-    /** {@code clients}: those who live, now and later. */
+    /** {@code clients} is the changing list of live processes. */
     ExtraFaults(SimulatedClient.World world, SplittableRandom random, List<SimulatedClient> clients, Duration ttl) {
         this.extras = world.extras();
         this.random = random;
@@ -57,7 +56,7 @@ final class ExtraFaults {
         repeat(Extra.ONE_ERROR, 4_000, () -> withSomebody(this::failOnce));
     }
 
-    /** Nothing goes wrong any more. */
+    /** Ends all faults. */
     void end() {
         over = true;
         clients.forEach(client -> client.exhaustion().set(Exhaustion.Kind.NOTHING));
@@ -86,7 +85,7 @@ final class ExtraFaults {
         }
     }
 
-    /** Who is days behind has no vote: together with others that stepped, no two clocks might agree. */
+    /** A node that is days behind has no vote. If the others step as well, no two clocks might agree. */
     private void setWrong(ModelServer server, boolean onlyAhead) {
         long millis =
                 switch (random.nextInt(4)) {
@@ -105,14 +104,14 @@ final class ExtraFaults {
         figures.count(Figure.COUNTER_GARBLED);
     }
 
-    /** As an operator does who is told of it. */
+    /** Repairs the counters, as an operator would. */
     void repairCounters() {
         if (extras.contains(Extra.GARBAGE_COUNTER)) {
             misled.forEach(server -> server.setCounter(LockUser.LOCK, 0));
         }
     }
 
-    /** One connection of a process, or all, take long for all that is sent, and are then replaced by good ones. */
+    /** Stalls one or all connections of a process, and then replaces them. */
     private void replaceConnections(SimulatedClient client) {
         List<ModelNode> links = client.links();
         List<ModelNode> slow = random.nextBoolean() ? links : List.of(links.get(random.nextInt(links.size())));

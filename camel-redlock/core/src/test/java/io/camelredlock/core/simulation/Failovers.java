@@ -34,6 +34,7 @@ final class Failovers {
         groups = world.servers().stream()
                 .map(server -> new ModelGroup(world.time(), kind, server))
                 .toList();
+        groups.forEach(group -> world.referee().watch(group.standby()));
         twoCellsShareAShard = kind == ModelGroup.Kind.CLUSTER && random.nextInt(4) == 0;
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Everything that goes wrong in a {@link Simulation}: at random moments, and in half of the schedules right after a command. */
+/** Injects the faults of a {@link Simulation}: at random moments, and in half of the schedules right after a command. */
 final class Faults {
 
     /**
@@ -54,7 +54,7 @@ final class Faults {
         this.figures = figures;
     }
 
-    /** {@code ending}: ends a process. */
+    /** {@code ending} kills a process. */
     void begin(List<SimulatedClient> live, RedlockOptions options, Consumer<SimulatedClient> ending) {
         crash = ending;
         clients = live;
@@ -72,7 +72,7 @@ final class Faults {
         return options.mixedTtl() ? 7 : 1;
     }
 
-    /** How long no process may start: who starts right after a step cannot know of it (S-T4). */
+    /** The time until a process may start. One that starts right after a clock step cannot detect it (S-T4). */
     long quietNanos() {
         return quietUntil - time.nanos();
     }
@@ -81,7 +81,7 @@ final class Faults {
         time.schedule(this::any, stretch * between(20, 600));
     }
 
-    /** Nothing goes wrong any more. */
+    /** Ends all faults. */
     void end() {
         over = true;
     }
@@ -99,7 +99,7 @@ final class Faults {
         plan();
     }
 
-    /** What was just done may be undone before the others have done it. */
+    /** A fault may undo a command on one node before the others have executed it. */
     private void aim(ModelServer server) {
         if (random.nextInt(100) == 0) {
             time.schedule(() -> hit(server), random.nextInt(SOON_MILLIS) * MILLI);
@@ -140,7 +140,7 @@ final class Faults {
         }
     }
 
-    /** Something happens to what the server remembers, or to its clock. */
+    /** Damages the server's data or steps its clock. */
     private void data(ModelServer server) {
         if (scope.step() && random.nextInt(3) == 0) {
             step(server);
@@ -151,7 +151,7 @@ final class Faults {
             return;
         }
         boolean guarded =
-                scope.takeover() == Takeover.GUARDED; // its residual: own and meta gone, and nothing else (S-T3)
+                scope.takeover() == Takeover.GUARDED; // guarded misses a key that vanishes with its metadata (S-T3)
         switch (count(Figure.NODE_RESTARTED_EMPTY, guarded ? Figure.KEY_DELETED : Figure.KEY_AND_META_DELETED)) {
             case NODE_RESTARTED_EMPTY -> restart(server, server::forget);
             case NODE_RESTARTED -> restart(server, server::restart);
@@ -176,8 +176,8 @@ final class Faults {
     }
 
     /**
-     * In guarded mode only where all who run have looked at the clock before, nobody starts within L, and no clock steps back before
-     * it is looked at again, which is half of L later at most: so much is promised.
+     * In guarded mode a clock steps only where S-T4 can detect it: all processes have sampled it, none starts within {@code
+     * maxTtl}, and it does not step back before the next sample.
      */
     private void step(ModelServer server) {
         if (scope.takeover() == Takeover.GUARDED) {

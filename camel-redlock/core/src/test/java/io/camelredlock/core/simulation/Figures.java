@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What happened in one schedule, or in many, in numbers. */
+/** Counts the events of one or more schedules. */
 public final class Figures {
 
-    /** What is counted. */
+    /** The kinds of event. */
     public enum Figure {
         TERMS,
         HEALS,
@@ -16,7 +16,7 @@ public final class Figures {
         SECOND_ROUNDS,
         LATE_GRANTS,
         ADOPTIONS,
-        /** Hand-over strings that came to nothing: too late, or used already. */
+        /** Adoptions that failed, because the string was late or already used. */
         REFUSED_ADOPTIONS,
         /** Schedules in which nodes were hit right after they had handled a command. */
         HIT_SCHEDULES,
@@ -76,7 +76,7 @@ public final class Figures {
         return counts[figure.ordinal()];
     }
 
-    /** All that went wrong. */
+    /** The total of all faults. */
     public long faults() {
         return Arrays.stream(Figure.values())
                 .filter(Figure::isFault)

@@ -15,9 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes the lock, keeps it for a while, releases it, hands it over, or does nothing, again and again; and adopts what it is sent.
- */
+/** Repeatedly acquires the lock and then extends, releases, hands over or neglects it. It also adopts leases. */
 final class LockUser implements SimulatedClient.Work {
 
     static final Resource LOCK = Resource.lock("lock");
@@ -34,7 +32,7 @@ final class LockUser implements SimulatedClient.Work {
     private boolean last;
     private String missing = "";
 
-    /** {@code locks}: what it always asks for. */
+    /** Always requests these locks. */
     LockUser(SimulatedClient process, List<Resource> locks) {
         this.process = process;
         this.world = process.world();
@@ -109,9 +107,9 @@ final class LockUser implements SimulatedClient.Work {
     }
 
     private void goOn(Lease lease, Runnable next) {
-        // many extensions, where an early one may arrive behind a later one
+        // many extensions, so that a late one can follow a newer one
         switch (random.nextInt(holdsOne ? 2 : 0, extendsOften ? 20 : 8)) {
-            case 0 -> next.run(); // it is left to itself
+            case 0 -> next.run(); // neglects the lease
             case 1 -> handOver(lease, next);
             case 2, 3, 4, 5 -> release(lease, next);
             default -> extend(lease, next);
@@ -126,7 +124,7 @@ final class LockUser implements SimulatedClient.Work {
     private void extend(Lease lease, Runnable next) {
         process.ask("an extension", Duration.ZERO, () -> lease.extendAsync(asLongOrShorter()))
                 .whenComplete((left, failure) -> process.later(() -> goOn(lease, next), 500));
-        pauseMaybe(); // the answers are there when it wakes, and may be too late
+        pauseMaybe(); // the replies may be too late after the pause
     }
 
     private void pauseMaybe() {
@@ -142,9 +140,8 @@ final class LockUser implements SimulatedClient.Work {
                         world.post()
                                 .send(
                                         handover,
-                                        request.resources().stream()
-                                                .map(Resource::name)
-                                                .toList());
+                                        lease.resources(),
+                                        world.extras().contains(Extra.RIVAL_ADOPTERS));
                     }
                     pauseMaybe();
                     next.run();

@@ -5,14 +5,14 @@ import io.camelredlock.core.Resource;
 import java.time.Duration;
 import java.util.List;
 
-/** Removes by force what others hold, now and then. */
+/** Forces releases at random times. */
 final class Operator implements SimulatedClient.Work {
 
     private final SimulatedClient process;
     private final List<Resource> resources;
     private boolean last;
 
-    /** {@code resources}: one of which is removed each time. */
+    /** Each forced release picks one of these resources. */
     Operator(SimulatedClient process, List<Resource> resources) {
         this.process = process;
         this.resources = resources;
@@ -29,9 +29,7 @@ final class Operator implements SimulatedClient.Work {
         }
         Resource resource = resources.get(process.world().random().nextInt(resources.size()));
         process.world().figures().count(Figures.Figure.FORCED_RELEASE);
-        Runnable over = process.world()
-                .referee()
-                .removing(resource, process.clock(), process.world().servers());
+        Runnable over = process.world().referee().removing(resource, process.clock());
         process.ask("a forced release", Duration.ZERO, () -> process.redlock().forceReleaseAsync(resource))
                 .whenComplete((removed, failure) -> {
                     over.run();

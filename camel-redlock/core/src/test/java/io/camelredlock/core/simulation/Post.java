@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Hand-over strings on their way (S-O): each reaches one process or two, at once or late, whatever its giver does meanwhile. */
+/** Delivers hand-over strings (S-O) to one, two or all processes, at once or late. */
 final class Post {
 
     private static final long SOON_NANOS = 50_000_000;
@@ -16,7 +16,7 @@ final class Post {
     private final List<SimulatedClient> clients;
     private final long lateNanos;
 
-    /** {@code clients}: those who live, now and later. */
+    /** {@code clients} is the changing list of live processes. */
     Post(VirtualTime time, SplittableRandom random, List<SimulatedClient> clients, Duration ttl) {
         this.time = time;
         this.random = random;
@@ -24,7 +24,11 @@ final class Post {
         this.lateNanos = 3 * ttl.toNanos();
     }
 
-    void send(String handover, List<String> locks) {
+    void send(String handover, List<String> locks, boolean toAll) {
+        if (toAll) {
+            time.schedule(() -> List.copyOf(clients).forEach(client -> deliver(client, handover, locks)), 0);
+            return;
+        }
         int copies = random.nextInt(3) == 0 ? 2 : 1;
         for (int i = 0; i < copies; i++) {
             time.schedule(
@@ -34,8 +38,11 @@ final class Post {
 
     private void deliver(String handover, List<String> locks) {
         if (!clients.isEmpty()) {
-            SimulatedClient client = clients.get(random.nextInt(clients.size()));
-            client.clock().receive(() -> client.work().adopt(handover, locks));
+            deliver(clients.get(random.nextInt(clients.size())), handover, locks);
         }
+    }
+
+    private static void deliver(SimulatedClient client, String handover, List<String> locks) {
+        client.clock().receive(() -> client.work().adopt(handover, locks));
     }
 }

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a schedule: a quorum of nodes is well from now on, everybody gives back what it holds and wants to hold once more.
- * Nobody may wait for longer than the longest legal wait while nobody else gets anything either.
+ * The liveness referee. At the end of a schedule a quorum becomes healthy, and every process releases and acquires once
+ * more. Some waiter must succeed within each longest legal wait.
  */
 final class Recovery {
 
@@ -28,17 +28,14 @@ final class Recovery {
     private final List<SimulatedClient> clients;
     private final long patienceNanos;
 
-    /** {@code clients}: those who live. */
+    /** {@code clients} are the live processes. */
     Recovery(SimulatedClient.World world, List<SimulatedClient> clients, Duration patience) {
         this.world = world;
         this.clients = List.copyOf(clients);
         this.patienceNanos = patience.toNanos();
     }
 
-    /**
-     * A message of the past or a process that wakes can come 3 ttl late, and what it leaves on the nodes lives for {@code maxTtl}.
-     * Then a new holder may have to wait for as long as an earlier one may hold, but not in classic.
-     */
+    /** A delayed message or a paused process can be 3 ttl late, and its keys last for {@code maxTtl}. A takeover wait may follow. */
     static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
         Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : Allowance.longestHold(options);
@@ -48,12 +45,7 @@ final class Recovery {
         return leftOver.plus(takeover).plus(lag).plus(ATTEMPTS);
     }
 
-    /**
-     * A quorum is well from now on.
-     *
-     * @param misled a minority that can be no part of it
-     * @param othersDie whether all the others are silent for good
-     */
+    /** Makes a quorum healthy that excludes the {@code misled} nodes. If {@code othersDie}, the remaining nodes fall silent. */
     void heal(List<ModelServer> misled, boolean othersDie) {
         List<ModelServer> order = new ArrayList<>(world.servers());
         order.removeAll(misled);
@@ -78,7 +70,7 @@ final class Recovery {
         }
     }
 
-    /** What did not come to pass in time. */
+    /** Returns the violations of liveness. */
     List<String> run() {
         clients.forEach(client -> client.clock().receive(client.work()::wantOnceMore));
         List<String> missing = missing();
@@ -96,7 +88,7 @@ final class Recovery {
         return missing;
     }
 
-    /** What the nodes say of the locks and the leadership, for whoever looks for the cause. */
+    /** Describes the keys on the nodes, for the failure message. */
     private String kept() {
         StringBuilder kept = new StringBuilder();
         for (ModelServer server : world.servers()) {

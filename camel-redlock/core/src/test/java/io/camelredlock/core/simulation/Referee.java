@@ -10,15 +10,16 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * Asks every process after every event whether it believes to hold, and says when two do at once, when a lease that was over
- * comes back, or when a fencing token is out of order. Of the engine it uses only what it tells its user. Where nodes can be
- * believed, they must confirm each holder.
+ * Checks after every event for two holders, a lease that became valid again, and fencing tokens out of order. It uses only
+ * the engine's public API. Reliable nodes must also confirm each holder.
  */
 public final class Referee {
 
-    /** One claim, and when it ends by the clock of its process unless the process learns better before. */
+    /** One claim and its deadline on the clock of its process. */
     private static final class Term {
         private final Claim claim;
         private final ClientClock clock;
@@ -37,11 +38,11 @@ public final class Referee {
         }
 
         /**
-         * Whether it goes on. A process that does not run holds as long as its own clock says: it would find the lease valid if
-         * it woke now. Past the end it is not even asked: whatever it learned since came too late (S-L2).
+         * Whether the claim still holds. A paused process holds until its deadline, because it would find the lease valid if it
+         * woke. No reply after the deadline can extend it (S-L2).
          */
         boolean goesOn() {
-            if (clock.nanos() >= endNanos || !isAsBefore() && !claim.isValid()) {
+            if (clock.nanos() >= endNanos || (!isAsBefore() && !claim.isValid())) {
                 return false;
             }
             renew();
@@ -55,7 +56,7 @@ public final class Referee {
             return valid;
         }
 
-        /** Whether its process has done nothing since it was last asked, so that there is no need to. */
+        /** Whether the process has run no task since the last check. */
         boolean isAsBefore() {
             return clock.steps() == steps;
         }
@@ -83,59 +84,57 @@ public final class Referee {
     private final List<String> violations = new ArrayList<>();
     private final List<SimulatedCandidate> candidates = new ArrayList<>();
     private final List<Removal> removals = new ArrayList<>();
+    private final List<ModelServer> allServers = new ArrayList<>();
+    private final Map<Resource, Set<String>> removable = new TreeMap<>();
     private final Map<Resource, Long> highest = new HashMap<>();
     private final boolean judgesTokens;
-    private final long waitNanos;
+    private final boolean isClassic;
     private final long watchNanos;
     private List<ModelServer> witnesses = List.of();
 
     /**
-     * Watches leases that are over for so long.
+     * Creates a referee that watches ended leases for {@code watchNanos}.
      *
-     * @param judgesTokens whether fencing tokens are judged: counters that were lost are replaced by clocks, which must then be
-     *     right
-     * @param waitNanos how long who takes over from a removed holder waits, until that must know; 0 in classic
+     * @param judgesTokens whether to check fencing tokens, which need right clocks once counters are lost
+     * @param isClassic whether a holder may overlap one that an operator has removed
      */
-    public Referee(VirtualTime time, Figures figures, boolean judgesTokens, long waitNanos, long watchNanos) {
+    public Referee(VirtualTime time, Figures figures, boolean judgesTokens, boolean isClassic, long watchNanos) {
         this.time = time;
         this.figures = figures;
         this.judgesTokens = judgesTokens;
-        this.waitNanos = waitNanos;
+        this.isClassic = isClassic;
         this.watchNanos = watchNanos;
     }
 
-    /** These are all nodes, and they keep their data and right clocks: whoever holds must have a quorum of keys on them. */
+    /** Requires each holder to have a quorum of keys on these nodes, which keep their data and clocks. */
     public void believe(List<ModelServer> servers) {
         witnesses = servers;
     }
 
-    /** Sees by itself when it leads. */
+    /** Checks after every event which keys an operator has removed from this server. */
+    public void watch(ModelServer server) {
+        allServers.add(server);
+    }
+
+    /** Checks after every event whether the candidate leads. */
     public void watch(SimulatedCandidate candidate) {
         candidates.add(candidate);
     }
 
-    /**
-     * An operator removes whatever anybody holds of the resource until what is returned is run, or its process ends. Who held
-     * meanwhile may lose it. In classic, where nobody waits, a removed holder does not know yet that it holds no more, so it may
-     * hold beside the next one.
-     */
-    public Runnable removing(Resource resource, ClientClock clock, List<ModelServer> servers) {
+    /** Records the start of a forced release. It ends when the returned action runs or the operator's process dies. */
+    public Runnable removing(Resource resource, ClientClock clock) {
         List<Term> held = terms.stream().filter(term -> term.concerns(resource)).toList();
         Removal removal = new Removal(
-                time, resource, clock, held.stream().map(term -> term.member).toList(), servers);
+                time, resource, clock, held.stream().map(term -> term.member).toList(), allServers);
         removals.add(removal);
         held.forEach(term -> term.mayBeRemoved = true);
         return removal;
     }
 
-    /**
-     * A process was granted the lock, or adopted it. Who adopts is the next holder like any other. A token is judged only if its
-     * lease is still valid: a dead grant may be late.
-     */
+    /** Records an acquisition or adoption. The token of a lease that has already ended may be out of order. */
     public void granted(Claim claim, ClientClock clock, String member) {
         Term term = new Term(claim, clock, member);
-        term.mayBeRemoved =
-                removals.stream().anyMatch(removal -> removal.mayHit(member, term.tokens.keySet(), waitNanos));
+        term.mayBeRemoved = removals.stream().anyMatch(removal -> removal.mayHit(member, term.tokens.keySet()));
         if (!claim.isValid()) {
             over.add(term);
             return;
@@ -155,7 +154,8 @@ public final class Referee {
     }
 
     public void look() {
-        removals.forEach(Removal::observe);
+        removals.forEach(removal -> removal.observe(removable));
+        removable.forEach(this::judgeRemovals);
         for (int i = over.size() - 1; i >= 0; i--) {
             if (isSettled(over.get(i))) {
                 over.remove(i);
@@ -192,19 +192,29 @@ public final class Referee {
         }
     }
 
-    /** Where nobody waits for a removed holder, it may go on until it looks at the nodes. */
-    private boolean isExcused(Term term) {
-        return term.mayBeRemoved && waitNanos == 0;
+    /** A forced release may remove only tokens that existed during an operator's call (S-R6). */
+    private void judgeRemovals(Resource resource, Set<String> existed) {
+        for (ModelServer server : allServers) {
+            String removed = server.forcedToken(resource);
+            if (!removed.isEmpty() && existed.add(removed)) {
+                report("an operator removed a later holder of " + resource + " on " + server.name());
+            }
+        }
     }
 
-    /** Something is not as it should be. Members are named without what engines add at random, so that a seed replays exactly. */
+    /** Only classic lets a removed holder overlap the next one. The other modes get no excuse. */
+    private boolean isExcused(Term term) {
+        return term.mayBeRemoved && isClassic;
+    }
+
+    /** Records a violation. It drops the random suffix of member ids, so that a seed replays exactly. */
     public void report(String violation) {
         violations.add(time.nanos() + ": " + violation.replaceAll("\\b(m\\d+)-[0-9a-f]{6}\\b", "$1"));
     }
 
     /**
-     * Whether a quorum of nodes has a live key of the holder's. Keys are known by the member and the fencing token beside them:
-     * those under the tokens of heals are the lease's own, too, and those of its process's earlier leases are not.
+     * Whether a quorum has the holder's keys. Matching by member and fencing token includes healed keys and excludes earlier
+     * leases.
      */
     private boolean isWitnessed(Term term) {
         int keys = 0;
@@ -224,8 +234,8 @@ public final class Referee {
     }
 
     /**
-     * Whether a lease that is over need not be watched any more. Asked only when its process has done all it had to do when it
-     * woke: to ask before could be what makes it notice the end.
+     * Whether an ended lease needs no more watching. It waits until a woken process has caught up, because the check itself
+     * could make the lease notice its end.
      */
     private boolean isSettled(Term term) {
         if (!term.clock.isAwake()) {
@@ -235,10 +245,7 @@ public final class Referee {
             report("a lease came back that was over");
             return true;
         }
-        if (!term.mayBeRemoved && term.claim.isForced()) {
-            report("an operator removed a later holder: " + term.member);
-            return true;
-        }
+
         return term.clock.nanos() - term.endNanos > watchNanos;
     }
 

@@ -14,9 +14,6 @@ import java.util.Set;
 /** One forced release by an operator, and the leases that it may have hit. Running it marks the end of the operator's call. */
 final class Removal implements Runnable {
 
-    /** An attempt can wait this many longest holds: its own, the lag of an address, and retries to mint. */
-    private static final int LONGEST_ATTEMPT = 5;
-
     private final VirtualTime time;
     private final List<ModelServer> servers;
     private final Resource resource;
@@ -41,10 +38,12 @@ final class Removal implements Runnable {
         overNanos = Math.min(overNanos, time.nanos());
     }
 
-    /** Notes attempts in flight: the operator may remove their first grants before their last one arrives. */
-    void observe() {
+    /** Notes the keys that exist during the call, including those of attempts in flight, and adds their tokens to the set. */
+    void observe(Map<Resource, Set<String>> removable) {
         if (overNanos == Long.MAX_VALUE && !clock.isKilled()) {
+            Set<String> tokens = removable.computeIfAbsent(resource, key -> new HashSet<>());
             for (ModelServer server : servers) {
+                server.token(resource).ifPresent(tokens::add);
                 server.timeLeft(resource)
                         .ifPresent(left ->
                                 keyEnds.merge(server.lastHolder(resource), time.nanos() + left.toNanos(), Math::max));
@@ -52,16 +51,15 @@ final class Removal implements Runnable {
         }
     }
 
-    /** Whether it may have hit a lease that is granted now, after an attempt in flight or a takeover wait. */
-    boolean mayHit(String member, Set<Resource> resources, long waitNanos) {
+    /** Whether it may have hit a lease that is granted now without a takeover wait. */
+    boolean mayHit(String member, Set<Resource> resources) {
         if (clock.isKilled()) {
             run();
         }
         if (!resources.contains(resource)) {
             return false;
         }
-        boolean wasInFlight = time.nanos() - LONGEST_ATTEMPT * waitNanos < keyEnds.getOrDefault(member, Long.MIN_VALUE)
-                && holders.add(member);
-        return wasInFlight || time.nanos() - overNanos <= waitNanos;
+        boolean wasInFlight = time.nanos() < keyEnds.getOrDefault(member, Long.MIN_VALUE) && holders.add(member);
+        return wasInFlight || time.nanos() <= overNanos;
     }
 }

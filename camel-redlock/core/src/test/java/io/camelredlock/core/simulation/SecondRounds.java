@@ -5,8 +5,8 @@ import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Verb;
 
 /**
- * Of one process: whether the fencing token it was granted just now took a second round trip. If the last round before the grant
- * was an extension, it can only have been the one that made a quorum agree on the token (S-F3).
+ * Detects whether a process needed a second round for its last fencing token. An extension just before the grant can only be
+ * that round (S-F3).
  */
 public final class SecondRounds implements Metrics {
 

@@ -5,12 +5,12 @@ import io.camelredlock.core.Takeover;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Looks for a schedule in which something goes wrong; called by name, from another class loader. Stateless. */
+/** Searches for a schedule with a violation. The mutation test calls it from another class loader. */
 public final class SeedSearch {
 
     private SeedSearch() {}
 
-    /** What went wrong in which schedule, of so many; empty if nothing did. Classic is spared what it cannot stand. */
+    /** Returns a violation and its seed, or an empty string. In classic the nodes keep their data. */
     public static String firstViolation(String takeover, int schedules) {
         Takeover mode = Takeover.valueOf(takeover);
         return LongStream.rangeClosed(1, schedules)

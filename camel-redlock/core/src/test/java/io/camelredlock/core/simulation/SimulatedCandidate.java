@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Takes part in an election, leaves it now and then, in order or not, and comes back. */
+/** Competes in an election, stops or abandons it at random, and returns. */
 final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener {
 
     static final Resource LEADERSHIP = Resource.leadership("boss");
@@ -25,9 +25,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
     private long steps = -1;
     private long lastToken;
     private int terms;
-    private boolean isTold;
-    private long announcedToken;
-    private long forcedToken;
+    private boolean heardGain;
     private boolean away;
     private boolean last;
     private boolean hasLed;
@@ -64,7 +62,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
             return;
         }
         away = true;
-        isTold = false; // it is not told of the end of what it ends itself
+        heardGain = false; // the listener does not hear of a voluntary end
         switch (random.nextInt(3)) {
             case 0 ->
                 process.ask("an orderly stop", Duration.ofSeconds(1), () -> election.stop(drained()))
@@ -90,7 +88,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
         process.later(this::begin, 500);
     }
 
-    /** The term that it leads since it was last asked; null if none. */
+    /** The term that began since the last call, or null. */
     @Nullable
     Claim newTerm() {
         if (steps == clock().steps()) {
@@ -117,24 +115,19 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
 
     @Override
     public void gained(LeaderElection by) {
-        announcedToken = leadingToken();
-        if (by.isLeader()) { // otherwise it is told late, and of a term that may have ended because we left
-            if (isTold) {
+        if (by.isLeader()) { // otherwise the callback is late, and we may have left that term
+            if (heardGain) {
                 process.world().referee().report(memberId() + " was not told that it had lost the leadership");
             }
-            isTold = true;
+            heardGain = true;
         }
         throwMaybe();
     }
 
     @Override
     public void lost(LeaderElection by, Loss loss) {
-        isTold = false;
-        // a late callback concerns the term that was announced last, not the latest term
-        if (loss.reason() == Loss.Reason.FORCE_RELEASED && leadingToken() != announcedToken) {
-            forcedToken = announcedToken;
-        }
-        if (leadingToken() != lastToken) { // otherwise it is told late, when it leads again
+        heardGain = false;
+        if (leadingToken() != lastToken) { // otherwise the callback is late, and a new term has begun
             termIsOver();
         }
         throwMaybe();
@@ -161,9 +154,9 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
 
     /** Each leads once and makes room for the next. */
     private void leaveWhenLeading() {
-        if (isTold && election.isLeader()) {
+        if (heardGain && election.isLeader()) {
             hasLed = true;
-            isTold = false;
+            heardGain = false;
             election.stop(CompletableFuture.completedFuture(null));
         } else {
             process.later(this::leaveWhenLeading, 100);
@@ -197,11 +190,6 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
         @Override
         public Duration remaining() {
             return isValid() ? election.remaining() : Duration.ZERO;
-        }
-
-        @Override
-        public boolean isForced() {
-            return forcedToken == token;
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** One process of a {@link Simulation}: its clock, its connections, its engine, and what it does with that. */
+/** One process of a {@link Simulation}, with its clock, connections, engine and workload. */
 final class SimulatedClient {
 
     /** The messages of a healthy network take up to 0.2 ms. */
@@ -34,22 +34,22 @@ final class SimulatedClient {
     private final Function<SimulatedClient, Work> working;
     private final Work work;
 
-    /** What a process does. */
+    /** The workload of a process. */
     interface Work {
 
         void begin();
 
-        /** Nothing goes wrong any more: it gives back what it holds, and wants to hold once more. */
+        /** Releases and acquires once more, after the faults have ended. */
         void wantOnceMore();
 
-        /** What it wanted and has not got; empty if nothing. */
+        /** Describes the request that is still open; empty if there is none. */
         String missing();
 
-        /** Somebody's lease on these locks comes, for the first time or not. */
+        /** Receives a hand-over string, possibly a duplicate. */
         default void adopt(String handover, List<String> locks) {}
     }
 
-    /** What all processes of a simulation share. */
+    /** The state that all processes share. */
     record World(
             VirtualTime time,
             SplittableRandom random,
@@ -116,7 +116,7 @@ final class SimulatedClient {
         return work;
     }
 
-    /** How another process comes to do the same. */
+    /** Creates the same workload for a replacement process. */
     Function<SimulatedClient, Work> working() {
         return working;
     }

@@ -22,16 +22,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One schedule: a few processes contend for one lock while nodes, links and processes fail at random, all drawn from one seed.
- * The production classes run against model servers in virtual time; a referee looks after every event. In the end everything is
- * well again, and everybody must get what it wants.
+ * One schedule: a few engines contend in virtual time while model servers, links and processes fail, all drawn from one
+ * seed. {@link Referee} checks safety after every event, and {@link Recovery} liveness at the end.
  */
 final class Simulation {
 
-    /** What a schedule came to. */
+    /** The result of a schedule. */
     record Result(Figures figures, List<String> violations) {}
 
-    /** What schedules may have beside the faults that all have. A kind that is left out here is never drawn. */
+    /** The extras that a schedule can draw. */
     static final Set<Extra> EXTRAS = EnumSet.allOf(Extra.class);
 
     private static final Duration LENGTH = Duration.ofSeconds(20);
@@ -68,12 +67,11 @@ final class Simulation {
         topology = nodesForget ? Extra.topology(extras) : null;
         servers = drawServers(extras);
         // a client cannot detect a step on a server that it is not connected to, and S-D3 trusts the age of a marker
-        boolean mayStep = topology == null || takeover == Takeover.STRICT && topology != ModelGroup.Kind.ADDRESS;
+        boolean mayStep = topology == null || (takeover == Takeover.STRICT && topology != ModelGroup.Kind.ADDRESS);
         clocksStep = nodesForget && random.nextBoolean() && mayStep;
-        long waitNanos = takeover == Takeover.CLASSIC
-                ? 0
-                : Allowance.longestHold(options).toNanos();
-        referee = new Referee(time, figures, !clocksStep, waitNanos, ttl.toNanos());
+
+        referee = new Referee(time, figures, !clocksStep, takeover == Takeover.CLASSIC, ttl.toNanos());
+        servers.forEach(referee::watch);
         if (!nodesForget) {
             referee.believe(servers);
         }
@@ -171,7 +169,7 @@ final class Simulation {
 
     private void join(Function<SimulatedClient, SimulatedClient.Work> working) {
         if (recovering) {
-            return; // whoever joins now is no part of what is judged
+            return; // the liveness check covers only the present processes
         }
         long quiet = faults.quietNanos();
         if (quiet > 0) {
@@ -195,7 +193,7 @@ final class Simulation {
         client.work().begin();
     }
 
-    /** Another process takes its place. */
+    /** Kills the process and starts a replacement. */
     private void crash(SimulatedClient client) {
         client.kill();
         clients.remove(client);

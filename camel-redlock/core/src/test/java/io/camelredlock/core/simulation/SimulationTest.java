@@ -22,10 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The production classes in virtual time, under random faults. {@code -Dsimulation.schedules} is the number of schedules of all
- * modes together, {@code -Dsimulation.seed} the first seed of each, {@code -Dsimulation.mode} runs all of them in one mode: with
- * one schedule, a seed that failed replays exactly. {@code -Dsimulation.extras} gives every schedule these {@link Extra}s instead of
- * those it draws.
+ * Runs the engine under random faults in virtual time. {@code src-docs/simulation.md} shows how to select schedules and
+ * replay a seed.
  */
 class SimulationTest {
 
@@ -44,10 +42,10 @@ class SimulationTest {
     private static int schedules;
     private static int violating;
 
-    /** How many schedules there must be for their figures to say something. */
+    /** With fewer schedules, a kind of fault may be missing by chance. */
     private static final int MANY = 200;
 
-    /** What is promised, under which faults; and of how many of a hundred schedules. */
+    /** A takeover mode, the faults that it tolerates, and its percentage of the schedules. */
     private enum Mode {
         GUARDED(Takeover.GUARDED, true, 70),
         STRICT(Takeover.STRICT, true, 20),
@@ -93,7 +91,7 @@ class SimulationTest {
         }
     }
 
-    /** What all schedules of a mode came to, and how many faults and terms each had. */
+    /** The results of all schedules of a mode. */
     private static final class Sum {
         private final Figures figures = new Figures();
         private final Queue<String> violations = new ConcurrentLinkedQueue<>();
@@ -137,13 +135,13 @@ class SimulationTest {
     }
 
     @AfterAll
-    static void tellTotal() {
+    static void logTotal() {
         LOG.warn("SIM schedules={} {} violations={}", schedules, TOTAL, violating);
     }
 
     @ParameterizedTest
     @MethodSource("wanted")
-    void nobodyHoldsTwiceAndTokensGrowWithinWhatIsPromised(Mode mode) {
+    void noScheduleViolatesSafetyOrLiveness(Mode mode) {
         long start = System.nanoTime();
 
         Sum sum = new Sum(mode);
@@ -175,7 +173,7 @@ class SimulationTest {
     }
 
     @Test
-    void theRefereeSeesWhatTheClassicAlgorithmCannotStand() {
+    void theRefereeCatchesClassicAfterDataLoss() {
         long violating = LongStream.range(1, 100)
                 .filter(seed -> !Simulation.run(seed, Takeover.CLASSIC, true)
                         .violations()

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class FencingModel extends ExhaustiveModel {
 
-    /** Ways to get it wrong. */
+    /** Deliberate bugs. */
     enum Mutant {
         /** A counter is raised on a node the attempt does not own any more. */
         RAISE_WITHOUT_OWNER,
@@ -48,7 +48,7 @@ final class FencingModel extends ExhaustiveModel {
         this.mutants.addAll(Set.of(mutants));
     }
 
-    /** The last attempt goes on with what the first was given, where its keys still are (S-O). */
+    /** The last attempt adopts the remaining keys of the first (S-O). */
     FencingModel adopting() {
         adopts = true;
         return this;
@@ -195,14 +195,14 @@ final class FencingModel extends ExhaustiveModel {
             if (other != attempt && phase(next, other) == HELD) {
                 boolean earlier = (next[base + 5] & 1 << other) != 0;
                 boolean inOrder = token(next, attempt) > token(next, other);
-                if (token(next, attempt) == token(next, other) || earlier && !inOrder) {
+                if (token(next, attempt) == token(next, other) || (earlier && !inOrder)) {
                     violation();
                 }
             }
         }
     }
 
-    /** By expiry, release, eviction, an operator: at any moment. */
+    /** A key can expire or be removed at any moment. */
     private void loseKey(byte[] state, int node) {
         if (state[2 * node] != 0) {
             to(state, next -> {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fencing tokens are distinct and in order in every course of events, and would not be without any one of the rules. */
+/** Fencing tokens are distinct and ordered in every reachable state, and each rule is needed for that. */
 class FencingModelTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(FencingModelTest.class);
@@ -26,7 +26,7 @@ class FencingModelTest {
 
     @ParameterizedTest(name = "{0} nodes, {1} attempts of which the last adopts")
     @CsvSource({"2,3", "3,2"})
-    void whoAdoptsHasAHigherTokenThanWhoHandedOver(int nodes, int attempts) {
+    void anAdopterGetsAHigherToken(int nodes, int attempts) {
         FencingModel model = new FencingModel(nodes, attempts).adopting();
 
         assertThat(model.findsViolation()).isFalse();

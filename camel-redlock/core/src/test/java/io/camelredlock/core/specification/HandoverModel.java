@@ -10,7 +10,7 @@ import java.util.Set;
  */
 final class HandoverModel extends LeaseModel {
 
-    /** Ways to get it wrong. */
+    /** Deliberate bugs. */
     enum Mutant {
         GIVER_GOES_ON,
         ADOPTED_WITHOUT_COMPARING,
@@ -62,7 +62,7 @@ final class HandoverModel extends LeaseModel {
         }
     }
 
-    /** The string is on its way. Which nodes it names as full is what the giver's seats go on to say. */
+    /** The giver hands over. Its fields keep recording which nodes were full. */
     private void give(byte[] state) {
         if (is(state, GIVER, HELD) && state[given] == 0) {
             to(state, next -> {
@@ -85,7 +85,7 @@ final class HandoverModel extends LeaseModel {
         }
     }
 
-    /** The taker gets what nobody has, an adopter what is the giver's. */
+    /** The contender takes a free key, and an adopter takes the giver's. */
     private void ask(byte[] state, int client, int node) {
         if (is(state, client, ASKING) && seat(state, client, node, VOTE) == UNASKED && agrees(state, client, node)) {
             to(state, next -> {
@@ -101,8 +101,8 @@ final class HandoverModel extends LeaseModel {
             return free;
         }
         return owns(state, GIVER, node)
-                || free && mutants.contains(Mutant.ADOPTED_WHERE_THE_KEY_IS_GONE)
-                || !free && mutants.contains(Mutant.ADOPTED_WITHOUT_COMPARING);
+                || (free && mutants.contains(Mutant.ADOPTED_WHERE_THE_KEY_IS_GONE))
+                || (!free && mutants.contains(Mutant.ADOPTED_WITHOUT_COMPARING));
     }
 
     private void decide(byte[] state, int client) {
@@ -146,7 +146,7 @@ final class HandoverModel extends LeaseModel {
         }
     }
 
-    /** What the string says of the nodes outlives the giver. */
+    /** The list of full nodes outlives the giver's lease. */
     @Override
     void over(byte[] next, int client) {
         int[] full = new int[nodes];

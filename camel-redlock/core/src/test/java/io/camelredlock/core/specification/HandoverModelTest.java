@@ -9,13 +9,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A lease that is handed over is held by one at a time, in every course of events, and would not be without any rule. */
+/** A hand-over gives two holders in no reachable state, and each rule is needed for that. */
 class HandoverModelTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(HandoverModelTest.class);
 
     @Test
-    void nobodyHoldsWithAnother() {
+    void holdersNeverOverlap() {
         HandoverModel model = new HandoverModel(3, 2, 2);
 
         assertThat(model.findsViolation()).isFalse();

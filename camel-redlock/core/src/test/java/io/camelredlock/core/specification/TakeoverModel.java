@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 /** When a new holder may begin (S-T) and a healed node counts (S-H). Keys vanish unseen in strict mode, with evidence in guarded. */
 final class TakeoverModel extends LeaseModel {
 
-    /** Ways to get it wrong. */
+    /** Deliberate bugs. */
     enum Mutant {
         NO_WAIT,
         WAIT_ENDS_A_TICK_EARLY,
         WAIT_COUNTED_FROM_THE_FIRST_SEND,
         DEADLINE_FROM_THE_REPLY,
         HEALED_NODES_VOTE_AT_ONCE,
-        NEW_MEMORY_TAKEN_FOR_OLD,
+        NEW_DATA_TAKEN_FOR_OLD,
         VANISHED_KEYS_IGNORED,
         VANISHED_KEYS_FORGOTTEN_BY_RELEASE,
         CLOCK_GUARD_OFF,
@@ -52,7 +52,7 @@ final class TakeoverModel extends LeaseModel {
         return this;
     }
 
-    /** Nodes that lost the keys are given them back. */
+    /** Enables healing. */
     TakeoverModel healing() {
         heals = true;
         return this;
@@ -109,7 +109,7 @@ final class TakeoverModel extends LeaseModel {
         }
     }
 
-    /** S-T3: a grant that should still be there is remembered, whoever comes and goes. */
+    /** S-T3: the record of a vanished grant survives later grants and releases. */
     private void notice(byte[] next, int node) {
         node(next, node, VANISHED, Math.max(node(next, node, VANISHED), node(next, node, END)));
     }
@@ -134,10 +134,10 @@ final class TakeoverModel extends LeaseModel {
         if (vanished || stepped) {
             return mutants.contains(Mutant.UNCLEAN_GRANTS_OUTGROW_LIKE_YOUNG_ONES) ? 1 : ttl + 1;
         }
-        return mutants.contains(Mutant.NEW_MEMORY_TAKEN_FOR_OLD) ? 0 : node(state, node, YOUTH);
+        return mutants.contains(Mutant.NEW_DATA_TAKEN_FOR_OLD) ? 0 : node(state, node, YOUTH);
     }
 
-    /** Any quorum of the grants may be what has come when the client decides (S-A2). */
+    /** The client may decide on any quorum of the grants (S-A2). */
     private void decide(byte[] state, int client) {
         if (!is(state, client, ASKING)) {
             return;
@@ -150,7 +150,7 @@ final class TakeoverModel extends LeaseModel {
         }
     }
 
-    /** What the counted grants are worth, the best first; none if one of them is not there. */
+    /** The ratings of the counted grants, best first; none if a grant is missing. */
     private int[] worths(byte[] state, int client, int counted) {
         int[] worths = new int[Integer.bitCount(counted)];
         int grants = 0;
@@ -199,7 +199,7 @@ final class TakeoverModel extends LeaseModel {
         }
         int full = mutants.contains(Mutant.WAIT_COUNTED_FROM_THE_FIRST_SEND) ? round : ttl;
         full -= mutants.contains(Mutant.WAIT_ENDS_A_TICK_EARLY) ? 1 : 0;
-        // guarded: or until so many have outgrown their youth
+        // guarded: or until a quorum is old enough
         return takeover == Takeover.STRICT ? full : Math.min(full, worths[quorum - 1]);
     }
 
@@ -237,7 +237,7 @@ final class TakeoverModel extends LeaseModel {
 
     private void loseAnything(byte[] state, int node) {
         boolean somethingThere = node(state, node, OWNER) != 0 || node(state, node, END) > 0;
-        if (!somethingThere || faults > 0 && state[faultsLeft] == 0) {
+        if (!somethingThere || (faults > 0 && state[faultsLeft] == 0)) {
             return;
         }
         fault(state, next -> lose(next, node));

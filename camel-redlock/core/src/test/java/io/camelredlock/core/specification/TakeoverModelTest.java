@@ -13,23 +13,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Nobody holds with anybody else in any course of events, whatever nodes forget, and somebody would without any one of the
- * rules. Larger scopes, which take minutes: {@code -Dmodels=large}.
- */
+/** No loss of data gives two holders, and each rule is needed for that. {@code -Dmodels=large} adds scopes that take minutes. */
 class TakeoverModelTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverModelTest.class);
 
     @ParameterizedTest(name = "{0}: {1} nodes, {2} clients, ttl {3}, {4} faults")
     @CsvSource({"STRICT,3,2,2,0", "GUARDED,3,2,2,1", "GUARDED,1,3,2,2"})
-    void nobodyHoldsWithAnother(Takeover takeover, int nodes, int clients, int ttl, int faults) {
+    void holdersNeverOverlap(Takeover takeover, int nodes, int clients, int ttl, int faults) {
         exhaust("takeover " + takeover, new TakeoverModel(takeover, nodes, clients, ttl).faults(faults));
     }
 
     @ParameterizedTest(name = "{0}: {1} faults")
     @CsvSource({"STRICT,3", "GUARDED,1"})
-    void norWhenNodesAreHealed(Takeover takeover, int faults) {
+    void healingCausesNoOverlap(Takeover takeover, int faults) {
         exhaust(
                 "healing " + takeover,
                 new TakeoverModel(takeover, 3, 2, 2).faults(faults).healing());
@@ -37,7 +34,7 @@ class TakeoverModelTest {
 
     @Test
     @EnabledIfSystemProperty(named = "models", matches = "large")
-    void norInALargerScope() {
+    void largerScopesShowNoOverlap() {
         exhaust("takeover GUARDED", new TakeoverModel(Takeover.GUARDED, 3, 2, 2).faults(2));
         exhaust("healing STRICT", new TakeoverModel(Takeover.STRICT, 3, 2, 2).healing());
     }

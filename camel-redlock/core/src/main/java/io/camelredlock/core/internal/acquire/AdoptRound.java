@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdoptRound implements Round.Course {
 
+    private static final int RETRIES = 4;
+
     private final NodeGroup nodes;
     private final NodeTrust trust;
     private final Handover handover;
@@ -69,8 +71,8 @@ final class AdoptRound implements Round.Course {
         }
     }
 
-    /** Returns the lease or fails with the reason. If {@code mayRetry}, a tie with another adopter returns empty instead. */
-    CompletableFuture<Optional<HeldLease>> run(boolean mayRetry) {
+    /** Returns the lease or fails with the reason. Returns empty after a possible tie, unless there were too many {@code ties}. */
+    CompletableFuture<Optional<HeldLease>> run(int ties, boolean mayRetry) {
         List<Long> proposals = trust.proposeFences(request);
         IntFunction<@Nullable Command> adopt =
                 node -> share(node).tokens().isEmpty() ? null : swap(share(node).tokens(), grants.token(), proposals);
@@ -79,17 +81,18 @@ final class AdoptRound implements Round.Course {
                     grants.relyOn(counted(votes));
                     return grants.agreeOnFences();
                 })
-                .thenApply(fences -> fences.flatMap(grants::hold).or(() -> backOff(mayRetry, proposals))));
+                .thenApply(fences -> fences.flatMap(grants::hold).or(() -> backOff(ties, mayRetry, proposals))));
     }
 
     /**
-     * If both adopters of a tie deleted their keys, the lease would be gone. So each swaps the giver's token back in. That is safe
+     * If all adopters of a tie deleted their keys, the lease would be gone. So each swaps the giver's token back in. That is safe
      * because this adopter never held the lease, and the keys are never free.
      */
-    private Optional<HeldLease> backOff(boolean mayRetry, List<Long> proposals) {
-        boolean isTie = !grants.isQuorum() && !isGone() && isRefusedAs(Answer.OTHER);
-        if (!mayRetry || !isTie) {
-            throw failure();
+    private Optional<HeldLease> backOff(int ties, boolean mayRetry, List<Long> proposals) {
+        // A majority of refusals may come from several rivals. Usually one has won, so that is worth only one retry.
+        boolean mayWin = !isGone() || (ties == 0 && grants.votes().granted().intersects(full));
+        if (!mayRetry || ties == RETRIES || !mayWin || grants.isQuorum() || !isContested(grants.votes())) {
+            throw failure(ties > 0);
         }
         grants.sendWhereGranted(node -> {
             List<Token> given = share(node).tokens();
@@ -112,11 +115,21 @@ final class AdoptRound implements Round.Course {
         return Votes.ifKept(vote, share(node).isKeptIn(trust.incarnation(vote)));
     }
 
+    /** Among rivals it waits for every vote, because a single grant means that the nodes may be split. */
     @Override
     public boolean isDecided(Votes votes) {
         BitSet outstanding = votes.outstanding();
         outstanding.and(full);
-        return nodes.quorum().isReachedBy(counted(votes)) || !nodes.quorum().isReachedBy(counted(votes), outstanding);
+        return nodes.quorum().isReachedBy(counted(votes))
+                || (!isContested(votes) && !nodes.quorum().isReachedBy(counted(votes), outstanding));
+    }
+
+    /** Whether a rival has some of the keys, and a quorum may still have them under any token. */
+    private boolean isContested(Votes votes) {
+        BitSet taken = votes.lostAs(Answer.OTHER);
+        BitSet missing = votes.nodes(Vote.Kind.LOST);
+        missing.andNot(taken);
+        return taken.intersects(full) && nodes.quorum().isReachedWithout(missing, full);
     }
 
     private BitSet counted(Votes votes) {
@@ -125,22 +138,22 @@ final class AdoptRound implements Round.Course {
         return granted;
     }
 
-    private RedlockException failure() {
+    private RedlockException failure(boolean hadRival) {
         List<String> resources =
                 request.resources().stream().map(Resource::name).toList();
         return isGone()
-                ? new LeaseLostException(resources, loss())
+                ? new LeaseLostException(resources, loss(hadRival))
                 : QuorumFailure.of(
                         "adoption of " + resources,
                         nodes.quorum(),
                         grants.votes().list());
     }
 
-    private Loss loss() {
+    private Loss loss(boolean hadRival) {
         if (isRefusedAs(Answer.FORCED)) {
             return Losses.of(Loss.Reason.FORCE_RELEASED, "before it was adopted");
         }
-        return isRefusedAs(Answer.OTHER)
+        return hadRival || isRefusedAs(Answer.OTHER)
                 ? Losses.of(Loss.Reason.TAKEN_OVER, "somebody has adopted it already, or acquired it since")
                 : Losses.of(Loss.Reason.EXPIRED, "it was not adopted within the time it was handed over for");
     }

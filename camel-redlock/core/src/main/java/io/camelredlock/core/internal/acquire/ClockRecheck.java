@@ -30,7 +30,7 @@ record ClockRecheck(NodeGroup nodes, NodeTrust trust, Timers timers, Caller call
 
     /** Returns what each grant proves after the rechecks. It sends nothing unless that may avoid a wait. */
     CompletableFuture<@Nullable GrantTrust[]> run(@Nullable GrantTrust[] granted) {
-        if (!trust.rule().wantsSecondLook(granted)) {
+        if (!trust.rule().needsClockRecheck(granted)) {
             return CompletableFuture.completedFuture(granted);
         }
         // Any attempt may take one node timeout, and one fast recheck even if silent nodes have used that up.
@@ -42,7 +42,7 @@ record ClockRecheck(NodeGroup nodes, NodeTrust trust, Timers timers, Caller call
     private CompletableFuture<@Nullable GrantTrust[]> recheck(
             @Nullable GrantTrust[] granted, int rounds, long untilNanos) {
         long left = Math.min(untilNanos - timers.nowNotAhead(), nodes.timeout().toNanos());
-        if (isEnough(rounds) || left < 0 || !trust.rule().wantsSecondLook(granted)) {
+        if (isEnough(rounds) || left < 0 || !trust.rule().needsClockRecheck(granted)) {
             return CompletableFuture.completedFuture(granted);
         }
         BitSet countable = new BitSet();
@@ -64,9 +64,9 @@ record ClockRecheck(NodeGroup nodes, NodeTrust trust, Timers timers, Caller call
     /** A burst of load slows several replies in a row, but the rechecks must not use up the validity. */
     private boolean isEnough(int rounds) {
         return rounds == MAX_ROUNDS
-                || rounds >= MIN_ROUNDS
+                || (rounds >= MIN_ROUNDS
                         && timers.nowNotAhead() - grants.start()
-                                > caller.request().ttl().toNanos() / 3;
+                                > caller.request().ttl().toNanos() / 3);
     }
 
     private static boolean isBlurred(@Nullable GrantTrust grant) {

@@ -22,8 +22,6 @@ import java.util.function.Supplier;
 /** Starts the acquisitions and adoptions of an engine, and ends them when it closes. Thread-safe. */
 public final class LockRegistry {
 
-    private static final int ADOPTION_RETRIES = 4;
-
     private final NodeGroup nodes;
     private final NodeTrust trust;
     private final Timers timers;
@@ -104,13 +102,13 @@ public final class LockRegistry {
         nodes.check(request);
         AdoptRound.check(nodes, handover);
         Caller caller = new Caller(request, new InlineSerialExecutor(), 0, new CompletableFuture<>());
-        return tracked(caller, () -> adopt(handover, caller, ADOPTION_RETRIES));
+        return tracked(caller, () -> adopt(handover, caller, 0));
     }
 
-    private CompletableFuture<Lease> adopt(Handover handover, Caller caller, int retries) {
+    private CompletableFuture<Lease> adopt(Handover handover, Caller caller, int ties) {
         GrantedNodes grants = new GrantedNodes(nodes, trust, timers, leases, caller);
         return new AdoptRound(nodes, trust, handover, caller.request(), grants)
-                .run(retries > 0 && !closed)
+                .run(ties, !closed)
                 .thenCompose(lease -> {
                     if (lease.isPresent()) {
                         return CompletableFuture.completedFuture(lease.get());
@@ -119,7 +117,7 @@ public final class LockRegistry {
                     long tenth = nodes.timeout().toNanos() / 10;
                     new Alarm(timers, caller.serial())
                             .set(tenth + timers.jitter(4 * tenth), () -> paused.complete(null));
-                    return paused.thenCompose(over -> adopt(handover, caller, retries - 1));
+                    return paused.thenCompose(over -> adopt(handover, caller, ties + 1));
                 });
     }
 

@@ -28,6 +28,11 @@ public final class Losses {
     public static Loss refused(Votes votes) {
         boolean isForced = !votes.lostAs(Answer.FORCED).isEmpty();
         String detail = votes.list().stream().map(Vote::toString).collect(Collectors.joining("; "));
+        if (!isForced && votes.lostAs(Answer.OTHER).isEmpty()) {
+            detail =
+                    "no other holder was seen, but too many nodes lost the lock, as in a restart, fail-over or eviction; "
+                            + detail;
+        }
         return new Loss(isForced ? Loss.Reason.FORCE_RELEASED : Loss.Reason.TAKEN_OVER, detail, votes.list());
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.round;
 
-import io.camelredlock.core.RedlockOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
@@ -32,26 +31,5 @@ public final class MemberId {
         } catch (UnknownHostException unresolvable) {
             return "localhost"; // the pid and the random part still make the id unique
         }
-    }
-
-    /** Returns a copy of the options with a unique member id. */
-    public static RedlockOptions makeUnique(RedlockOptions options) {
-        return new RedlockOptions(
-                options.ttl(),
-                options.maxTtl(),
-                options.previousMaxTtl(),
-                options.takeover(),
-                options.driftFactor(),
-                options.nodeTimeout(),
-                options.timeout(),
-                options.retryCount(),
-                options.retryDelay(),
-                options.retryJitter(),
-                options.extendPeriod(),
-                options.stepDownMargin(),
-                unique(options.memberId()),
-                options.fencing(),
-                options.notifications(),
-                options.mixedTtl());
     }
 }

@@ -28,7 +28,7 @@ public final class ClockLog {
     }
 
     /** Reports that the clock may have moved between two samples. Returns the message if it was logged. */
-    public Optional<String> parted(ClockSample before, ClockSample seen) {
+    public Optional<String> moved(ClockSample before, ClockSample seen) {
         boolean isQuiet = logged.nodeMillis() != 0 && seen.receivedNanos() - logged.receivedNanos() < QUIET_NANOS;
         if (isQuiet || before.nodeMillis() == 0) {
             return Optional.empty();

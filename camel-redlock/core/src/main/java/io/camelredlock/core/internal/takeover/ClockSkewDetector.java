@@ -55,7 +55,7 @@ public final class ClockSkewDetector {
      */
     boolean isUsable(ClockSample sample) {
         return ClockSamples.isWithin(sample, slowestNanos - RESOLUTION_NANOS)
-                || ClockSamples.isWithin(sample, slowestNanos) && !mayBeRounding(sample);
+                || (ClockSamples.isWithin(sample, slowestNanos) && !mayBeRounding(sample));
     }
 
     private boolean mayBeRounding(ClockSample sample) {
@@ -82,11 +82,11 @@ public final class ClockSkewDetector {
         }
         add(sample.receivedNanos(), high, low);
         forget(sample.receivedNanos());
-        boolean outOfSight = slices.size() > 1 && sample.receivedNanos() - lastNanos > longestGapNanos;
+        boolean hasGap = slices.size() > 1 && sample.receivedNanos() - lastNanos > longestGapNanos;
         boolean steppedBack = movedUnseen; // or stayed where the slow answer saw it, or moved on
         movedUnseen = false;
         lastNanos = sample.receivedNanos();
-        if (!outOfSight && !steppedBack && spread() <= toleranceNanos) {
+        if (!hasGap && !steppedBack && spread() <= toleranceNanos) {
             return true;
         }
         slices.clear(); // the caller distrusts the node for one window; old samples would double that

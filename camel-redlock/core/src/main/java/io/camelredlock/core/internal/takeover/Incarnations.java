@@ -2,9 +2,12 @@
 package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.Incarnation;
+import java.util.regex.Pattern;
 
 /** Compares the identities that a node reports for its data (S-T2). Stateless. */
 public final class Incarnations {
+
+    private static final Pattern MILLIS = Pattern.compile("\\d{1,18}");
 
     private Incarnations() {}
 
@@ -16,25 +19,11 @@ public final class Incarnations {
     /** Whether the marker was written for this server and data set. */
     public static boolean isMarked(Incarnation shown) {
         String marker = shown.marker();
-        int run = marker.indexOf(':') + 1;
-        int replication = run + shown.runId().length() + 1;
-        int time = replication + shown.replicationId().length() + 1;
+        String identity = ":" + shown.runId() + ":" + shown.replicationId() + ":";
+        int start = marker.indexOf(':');
         return isKnown(shown)
-                && run > 0
-                && marker.startsWith(shown.runId(), run)
-                && marker.startsWith(":", replication - 1)
-                && marker.startsWith(shown.replicationId(), replication)
-                && marker.startsWith(":", time - 1)
-                && isNumber(marker, time);
-    }
-
-    private static boolean isNumber(String marker, int from) {
-        int digits = marker.length() - from;
-        boolean number = digits > 0 && digits <= 18;
-        for (int i = from; number && i < marker.length(); i++) {
-            number = marker.charAt(i) >= '0' && marker.charAt(i) <= '9';
-        }
-        return number;
+                && marker.startsWith(identity, start)
+                && MILLIS.matcher(marker.substring(start + identity.length())).matches();
     }
 
     /** When the marker was written, by the node's clock. Requires {@link #isMarked}. */
@@ -47,6 +36,6 @@ public final class Incarnations {
         boolean sameServer =
                 before.runId().equals(later.runId()) && before.replicationId().equals(later.replicationId());
         return sameServer
-                && (before.marker().equals(later.marker()) || before.marker().isEmpty() && isMarked(later));
+                && (before.marker().equals(later.marker()) || (before.marker().isEmpty() && isMarked(later)));
     }
 }

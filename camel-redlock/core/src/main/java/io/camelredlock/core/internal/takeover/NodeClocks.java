@@ -127,7 +127,7 @@ public final class NodeClocks {
         long off = ahead - now.timeMillis();
         if (!now.isSure()
                 || ahead == UNKNOWN
-                || Math.abs(off) <= slackMillis && !now.wrong().get(node)) {
+                || (Math.abs(off) <= slackMillis && !now.wrong().get(node))) {
             return "";
         }
         return "its clock is " + Math.abs(off) / 1000.0 + " s " + (off > 0 ? "ahead of" : "behind")

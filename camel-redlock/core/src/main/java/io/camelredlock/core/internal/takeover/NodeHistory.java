@@ -65,7 +65,7 @@ public final class NodeHistory {
         if (!skew.observe(shown.clock())) {
             stepped = true;
             steppedNanos = now.getAsLong();
-            log.parted(lastSample, shown.clock());
+            log.moved(lastSample, shown.clock());
         }
         lastSample = shown.clock().nodeMillis() == 0 ? lastSample : shown.clock();
         if (Incarnations.isKnown(shown.incarnation()) && !shown.incarnation().equals(known)) {
@@ -119,13 +119,13 @@ public final class NodeHistory {
             return GrantTrust.unclean("its data has no valid marker yet");
         }
         if (!isKnown) {
-            return GrantTrust.unclean("it has lost its data since");
+            return GrantTrust.unclean("it lost its data after the grant");
         }
-        if (shown.vanished() || vanished && isWithinWindow(vanishedNanos, atNanos)) {
+        if (shown.vanished() || (vanished && isWithinWindow(vanishedNanos, atNanos))) {
             return GrantTrust.unclean("a key vanished there before its time");
         }
         if (stepped && isWithinWindow(steppedNanos, atNanos)) {
-            return GrantTrust.unclean("its clock stepped, or was out of sight");
+            return GrantTrust.unclean("its clock stepped, or was not sampled for too long");
         }
         if (!skew.isUsable(shown.clock())) {
             return GrantTrust.blurred("its answer took too long to tell whether its clock is right");

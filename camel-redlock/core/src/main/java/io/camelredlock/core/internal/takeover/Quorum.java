@@ -6,7 +6,6 @@ import io.camelredlock.core.NodeLists;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -118,14 +117,12 @@ public final class Quorum {
     /** Describes the quorum for error messages. */
     @Override
     public String toString() {
-        List<String> parts = Stream.of(members)
-                .map(list -> needed(list) + " of " + list.length)
-                .toList();
-        return parts.get(0) + " nodes"
-                + parts.stream()
-                        .skip(1)
-                        .map(part -> " and " + part + " previousNodes")
-                        .collect(Collectors.joining());
+        return describe(members[0]) + " nodes"
+                + (members.length == 1 ? "" : " and " + describe(members[1]) + " previousNodes");
+    }
+
+    private static String describe(int[] list) {
+        return needed(list) + " of " + list.length;
     }
 
     /** The quorum over all lists of an engine. */

@@ -64,7 +64,7 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
     }
 
     /** Whether rechecking the clocks of slow nodes could shorten the wait. */
-    public boolean wantsSecondLook(@Nullable GrantTrust[] grants) {
+    public boolean needsClockRecheck(@Nullable GrantTrust[] grants) {
         if (takeover != Takeover.GUARDED || quorum.isReachedBy(evident(grants))) {
             return false;
         }

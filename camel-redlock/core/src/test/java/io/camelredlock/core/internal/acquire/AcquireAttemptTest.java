@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What may happen between the first grant and the lease. */
+/** Faults between the first grant and the start of the lease. */
 class AcquireAttemptTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
@@ -39,7 +39,7 @@ class AcquireAttemptTest {
         return ahead;
     }
 
-    /** Slow answers make the engine look a second time, and by then the nodes have restarted. */
+    /** Slow replies cause a clock recheck, and the nodes restart before it. */
     @Test
     void aGrantRestoredBeforeTheRecheckDoesNotCount() {
         cluster.pass(Duration.ofSeconds(5));
@@ -68,9 +68,9 @@ class AcquireAttemptTest {
     }
 
     @Test
-    void afterTheWaitOnlyNodesThatCountedMayAgreeOnTheToken() {
+    void onlyCountedNodesAreRaisedAfterTheWait() {
         cluster.servers().forEach(ModelServer::forget);
-        member.link(2).delay(Duration.ofMillis(2)); // its answers come when the others have decided
+        member.link(2).delay(Duration.ofMillis(2)); // its replies arrive after the decision
         CompletableFuture<Optional<Lease>> attempt = contend(Duration.ofSeconds(30));
         cluster.pass(Duration.ofSeconds(1));
         long ahead = setFirstCounterAhead();
@@ -91,7 +91,7 @@ class AcquireAttemptTest {
     }
 
     @Test
-    void aPauseWhileTheTokenIsRaisedMayLastLongerThanTheLease() {
+    void aPauseDuringTheRaiseFailsTheAttempt() {
         cluster.pass(Duration.ofSeconds(5));
         setFirstCounterAhead();
         member.link(2).delay(Duration.ofMillis(2));

@@ -3,7 +3,6 @@ package io.camelredlock.core.internal.acquire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.QuorumUnreachableException;
@@ -19,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Grants that came too slowly to tell whether their nodes' clocks are right (S-T4): above 7.5 ms for a ttl of 3 s. */
+/** Grants that are too slow to check the node's clock (S-T4): over 7.5 ms for a ttl of 3 s. */
 class ClockRecheckTest {
 
     private static final Duration QUICK = Duration.ofNanos(200_000);
@@ -57,7 +56,7 @@ class ClockRecheckTest {
     }
 
     @Test
-    void aSlowAnswerNowAndThenCostsOneRoundTripAndNotTheWait() {
+    void aSlowReplyCostsARecheckAndNoWait() {
         Lease lease = cluster.await(attemptWithSlowAnswers()).orElseThrow();
 
         assertThat(lease.isValid()).isTrue();
@@ -66,7 +65,7 @@ class ClockRecheckTest {
     }
 
     @Test
-    void aSilentNodeLeavesTimeToLookAgainAtASlowOne() {
+    void aSilentNodeLeavesTimeForARecheck() {
         member.link(2).freeze();
         delay(SLOW, 1);
         CompletableFuture<Optional<Lease>> attempt = attempt();
@@ -86,7 +85,7 @@ class ClockRecheckTest {
     }
 
     @Test
-    void onlyTheSlowOnesAreLookedAtAgain() {
+    void onlySlowNodesAreRechecked() {
         delay(SLOW, 1);
         cluster.servers().get(2).forget();
         CompletableFuture<Optional<Lease>> attempt = attempt();
@@ -99,7 +98,7 @@ class ClockRecheckTest {
     }
 
     @Test
-    void aStepOfTheClockBeforeTheSecondLookIsSeenByIt() {
+    void aRecheckDetectsAClockStep() {
         CompletableFuture<Optional<Lease>> attempt = attemptWithSlowAnswers();
         cluster.servers().forEach(server -> server.stepClock(Duration.ofMillis(40)));
 
@@ -109,13 +108,13 @@ class ClockRecheckTest {
     }
 
     @Test
-    void aMemoryLostBeforeTheSecondLookCountsForNothing() {
+    void aRecheckDetectsLostData() {
         CompletableFuture<Optional<Lease>> attempt = attemptWithSlowAnswers();
         cluster.servers().forEach(ModelServer::forget);
 
         assertThat(cluster.awaitFailure(attempt))
                 .isInstanceOf(QuorumUnreachableException.class)
-                .hasMessageContaining("node-1: " + Answer.ABSENT);
+                .hasMessageContaining("node-1: the key is absent");
         assertThat(cluster.holders("orders")).isZero();
     }
 

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +114,40 @@ class ContentionTest {
                             .isTrue();
                     assertThat(winner.join().fencingToken()).isGreaterThan(given.fencingToken());
                 });
+    }
+
+    /** Each adopter reaches another node first, and two refusals look as if a rival had won. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneOfThreeAdoptersWinsASplit(boolean grantArrivesLast) {
+        Lease given = cluster.tryAcquire(a, "orders").orElseThrow();
+        List<Member> adopters = List.of(a, b, cluster.member("c"));
+        cluster.pass(Duration.ofMillis(50));
+        String handover = cluster.await(given.handoverAsync(TTL));
+        cluster.pass(Duration.ofMillis(50));
+        List<CompletableFuture<Lease>> all = new ArrayList<>();
+        for (int node = 0; node < 3; node++) {
+            Member adopter = adopters.get(node);
+            adopter.links().forEach(link -> link.delay(Duration.ofMillis(2)));
+            adopter.link(node).delay(Duration.ofMillis(1));
+            all.add(adopter.redlock().adoptAsync(handover, as -> as));
+            adopter.link(node).delay(Duration.ofMillis(grantArrivesLast ? 5 : 1));
+        }
+        cluster.pass(Duration.ofMillis(3));
+        assertThat(cluster.servers())
+                .extracting(server -> server.lastHolder(Resource.lock("orders")))
+                .doesNotHaveDuplicates();
+
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(all)
+                .filteredOn(CompletableFuture::isCompletedExceptionally)
+                .hasSize(2)
+                .allSatisfy(
+                        loser -> assertThat(cluster.awaitFailure(loser)).hasMessageContaining("adopted it already"));
+        all.removeIf(CompletableFuture::isCompletedExceptionally);
+        assertThat(cluster.await(cluster.await(all.get(0)).verifyAsync()).isHeld())
+                .isTrue();
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every timer of an engine fires 20 ms early, as one may whose clock is not the one that counts: nothing ends before its time. */
+/** Every timer fires 20 ms early, yet nothing may end early. */
 class EarlyTimersTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

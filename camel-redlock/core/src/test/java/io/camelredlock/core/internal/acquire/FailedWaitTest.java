@@ -18,7 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The last round of a takeover wait gets no answer, and one random number cannot be had: the leadership is not kept for nobody. */
+/** The last round of a takeover wait gets no reply, and the random source throws once. The keys must not stay blocked. */
 class FailedWaitTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -30,7 +30,7 @@ class FailedWaitTest {
             .map(server -> new ModelNode(cluster.time(), clock, server))
             .toList();
 
-    /** Fails once, at the number that is armed. */
+    /** Throws once, at the chosen call. */
     private static final class Failing extends Random {
         private static final long serialVersionUID = 1L;
         private int numbersLeft;
@@ -50,7 +50,7 @@ class FailedWaitTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void theMemberLeadsAllTheSame(int number) {
+    void theMemberStillBecomesLeader(int number) {
         links.forEach(link -> link.checkEvery(TTL.dividedBy(4)));
         Redlock redlock = new Redlock(
                 links,

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What operators do when a holder will not come back (S-R6). */
+/** An operator removes a holder (S-R6). */
 class ForceReleaseTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
@@ -39,7 +39,7 @@ class ForceReleaseTest {
     }
 
     @Test
-    void itSaysWhoWasRemovedOnEachNode() {
+    void theResultNamesTheRemovedHolder() {
         ModelCluster cluster = new ModelCluster(3);
         Member a = cluster.member("a");
         hold(cluster, a);
@@ -54,7 +54,7 @@ class ForceReleaseTest {
     }
 
     @Test
-    void ofWhatIsFreeNothingIsRemoved() {
+    void aFreeLockStaysUnchanged() {
         ModelCluster cluster = new ModelCluster(3);
 
         ForcedRelease done = force(cluster, cluster.member("operator"));
@@ -65,7 +65,7 @@ class ForceReleaseTest {
     }
 
     @Test
-    void theHolderIsToldAtItsNextExtensionThatItWasRemoved() {
+    void theNextExtensionReportsTheRemoval() {
         ModelCluster cluster = new ModelCluster(3);
         Lease lease = hold(cluster, cluster.member("a"));
         lease.addListener((lost, loss) -> losses.add(loss));
@@ -150,7 +150,7 @@ class ForceReleaseTest {
     }
 
     @Test
-    void withoutAQuorumItSaysSoAndTheHolderStays() {
+    void withoutAQuorumTheHolderStays() {
         ModelCluster cluster = new ModelCluster(3);
         Lease lease = hold(cluster, cluster.member("a"));
         cluster.pass(Duration.ofMillis(100));

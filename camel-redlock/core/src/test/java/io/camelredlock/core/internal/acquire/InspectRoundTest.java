@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Looking at a lock, and leaving one. */
+/** Inspecting and abandoning a lock. */
 class InspectRoundTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -58,7 +58,7 @@ class InspectRoundTest {
     }
 
     @Test
-    void tooFewAnswersAreNoAnswer() {
+    void anInspectionNeedsAQuorum() {
         b.link(0).down(true);
         b.link(1).down(true);
 
@@ -67,7 +67,7 @@ class InspectRoundTest {
     }
 
     @Test
-    void anAbandonedLeaseIsNotHeldButNobodyElsesUntilItExpires() {
+    void anAbandonedLeaseBlocksUntilItExpires() {
         LeaseRequest request =
                 a.redlock().request("orders").timeout(Duration.ZERO).autoExtend(true);
         Lease lease = cluster.await(a.redlock().acquireAsync(request)).orElseThrow();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Timer;
 
-/** One process whose clocks and timers a test can put wrong. */
+/** One process whose clocks and timers a test can distort. */
 final class OwnClocks implements Ticker, Scheduler {
 
     private final ClientClock clock;
@@ -45,7 +45,7 @@ final class OwnClocks implements Ticker, Scheduler {
         return member;
     }
 
-    /** The wall clock, by which alone this process knows of suspensions, is set forward. */
+    /** Sets the wall clock forward. This process has no other clock to detect a suspension. */
     void stepWallClock(Duration ahead) {
         steppedNanos += ahead.toNanos();
     }
@@ -55,7 +55,7 @@ final class OwnClocks implements Ticker, Scheduler {
         timers = part;
     }
 
-    /** The process stands still. */
+    /** Pauses the process. */
     void pause(Duration duration) {
         clock.pause(duration);
     }

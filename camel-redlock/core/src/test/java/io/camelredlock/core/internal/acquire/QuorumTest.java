@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who is granted, refused, or told that it cannot be known. */
+/** The votes of an attempt give a lease, a refusal or an exception. */
 class QuorumTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
@@ -126,7 +126,7 @@ class QuorumTest {
     }
 
     @Test
-    void anErrorCountsAllNodesAlsoWhenItIsKnownEarly() {
+    void anEarlyFailureStillCountsAllNodes() {
         ModelCluster cluster = new ModelCluster(3);
         Member a = cluster.member("a");
         a.link(0).down(true);
@@ -157,7 +157,7 @@ class QuorumTest {
     }
 
     @Test
-    void aFailedAttemptReleasesWhatItGotAndWhatItMayHaveGot() {
+    void aFailedAttemptUndoesPossibleGrants() {
         ModelCluster cluster = new ModelCluster(3);
         Member a = cluster.member("a");
         cluster.servers().get(0).takeBy("x", ORDERS, Duration.ofSeconds(9));
@@ -177,7 +177,7 @@ class QuorumTest {
         Member a = cluster.member(
                 "a", RedlockOptions.builder().ttl(Duration.ofMillis(400)).nodeTimeout(Duration.ofMillis(100)));
         var attempt = a.redlock().acquireAsync(a.redlock().request("orders").timeout(Duration.ZERO));
-        cluster.time().pause(Duration.ofMillis(500)); // the process stands still while the votes come in
+        cluster.time().pause(Duration.ofMillis(500)); // the process pauses while the votes arrive
 
         Throwable failure = cluster.awaitFailure(attempt);
 
@@ -187,8 +187,8 @@ class QuorumTest {
     }
 
     @Test
-    void validityIsTheTtlLessTheTimeOfThisAttemptLessDrift() {
-        ModelCluster cluster = new ModelCluster(3, Takeover.CLASSIC); // so slow a network proves nothing
+    void validityExcludesElapsedTimeAndDrift() {
+        ModelCluster cluster = new ModelCluster(3, Takeover.CLASSIC); // guarded would distrust such slow replies
         Member a = cluster.member(
                 "a", RedlockOptions.builder().ttl(Duration.ofSeconds(1)).nodeTimeout(Duration.ofMillis(250)));
         a.links().forEach(link -> link.delay(Duration.ofMillis(50)));

@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shortest times to live are of use, too. */
+/** Locks work with the shortest legal ttls. */
 class ShortTtlTest {
 
     private final ModelCluster cluster = new ModelCluster(3);
@@ -26,7 +26,7 @@ class ShortTtlTest {
 
     @ParameterizedTest
     @ValueSource(longs = {100, 200, 500})
-    void aFreeLockIsHadAtTheFirstAttempt(long ttlMillis) {
+    void theFirstAttemptAcquiresAFreeLock(long ttlMillis) {
         Member member = member(ttlMillis);
 
         for (int attempt = 0; attempt < 100; attempt++) {

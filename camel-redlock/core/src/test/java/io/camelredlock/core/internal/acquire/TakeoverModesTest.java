@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What each mode of takeover trusts, and the others do not. */
+/** The differences between the takeover modes. */
 class TakeoverModesTest {
 
     private static final Duration WAIT = Duration.ofMillis(3032);
@@ -40,12 +40,12 @@ class TakeoverModesTest {
 
         assertThat(cluster.awaitFailure(b.redlock().acquireAsync(request.timeout(Duration.ZERO))))
                 .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("out of sight");
+                .hasMessageContaining("was not sampled");
         assertThat(held.isValid()).isTrue();
     }
 
     @Test
-    void strictWaitsThoughAllIsWell() {
+    void strictWaitsOnHealthyNodes() {
         ModelCluster strict = new ModelCluster(3, Takeover.STRICT);
         Member member = strict.member("a");
         LeaseRequest request = member.redlock().request("orders").timeout(Duration.ofSeconds(4));
@@ -61,7 +61,7 @@ class TakeoverModesTest {
     }
 
     @Test
-    void classicKnowsNothingAndWaitsForNobody() {
+    void classicNeverWaits() {
         ModelCluster classic = new ModelCluster(3, Takeover.CLASSIC);
         Member member = classic.member("a");
         Lease lost = classic.tryAcquire(member, "orders").orElseThrow();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Where only the wall clock knows of suspensions, a step of it ends no wait for another holder (S-L1, S-T5). */
+/** Without a boot clock, a step of the wall clock must not shorten a takeover wait (S-L1, S-T5). */
 class WallClockTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -73,7 +73,7 @@ class WallClockTest {
         cluster.pass(Duration.ofMillis(1_900));
 
         Duration step = Duration.ofMillis(1_200);
-        cluster.servers().forEach(server -> server.stepClock(step)); // by which the keys expire
+        cluster.servers().forEach(server -> server.stepClock(step)); // expires the keys
         clocks.stepWallClock(step);
 
         assertThat(held.isValid()).isTrue();

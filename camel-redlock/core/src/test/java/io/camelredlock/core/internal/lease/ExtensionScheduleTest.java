@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** When a lease is extended by itself, and when its end is noticed. */
+/** The timing of automatic extensions and of the expiry. */
 class ExtensionScheduleTest {
 
     private static final Duration SHORT = Duration.ofSeconds(1);
@@ -46,7 +46,7 @@ class ExtensionScheduleTest {
     }
 
     @Test
-    void aLeaseOfLessThanTheEnginesPeriodIsExtendedInTime() {
+    void aShortLeaseIsExtendedInTime() {
         acquire(request().ttl(SHORT));
 
         cluster.pass(SHORT.multipliedBy(20));
@@ -55,7 +55,7 @@ class ExtensionScheduleTest {
     }
 
     @Test
-    void aLeaseThatWasExtendedForLessIsExtendedInTimeToo() {
+    void aShortenedLeaseIsExtendedInTime() {
         Lease lease = acquire(request());
         cluster.await(lease.extendAsync(SHORT));
 
@@ -65,7 +65,7 @@ class ExtensionScheduleTest {
     }
 
     @Test
-    void aLeaseMayBeHeldForLongerThanNanosecondsCount() {
+    void aHugeMaxHoldDoesNotOverflow() {
         acquire(request().maxHold(Duration.ofSeconds(Long.MAX_VALUE)));
 
         cluster.pass(Duration.ofMinutes(1));
@@ -74,7 +74,7 @@ class ExtensionScheduleTest {
     }
 
     @Test
-    void noLeaseIsExtendedByMoreThanNanosecondsCount() {
+    void aHugeExtensionIsRefused() {
         Lease lease = acquire(request());
 
         assertThatThrownBy(() -> lease.extendByAsync(Duration.ofSeconds(Long.MAX_VALUE)))
@@ -83,7 +83,7 @@ class ExtensionScheduleTest {
     }
 
     @Test
-    void theEndOfALeaseThatWasExtendedForLessIsToldInTime() {
+    void aShortenedLeaseReportsItsExpiryInTime() {
         Lease lease = acquire(request().autoExtend(false));
         cluster.await(lease.extendAsync(SHORT));
 
@@ -126,7 +126,7 @@ class ExtensionScheduleTest {
         assertThat(node.queued().stream().filter(Call::begin).count()).isLessThanOrEqualTo(1);
     }
 
-    /** Never gets round to writing an extension. */
+    /** Leaves every extension in its queue. */
     private record Congested(ModelNode link, List<Call> queued) implements ForwardingNode {
         @Override
         public Optional<Answer> submit(Call call) {

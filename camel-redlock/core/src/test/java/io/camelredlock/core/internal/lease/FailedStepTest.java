@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** An Error that is thrown once, at whatever moment of a lease, has no lasting effect on it. */
+/** One Error at any moment of a lease has no lasting effect. */
 class FailedStepTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -43,7 +43,7 @@ class FailedStepTest {
                 links, options, new Environment(new Failing(), clock, Runnable::run, new Random(1), () -> {}));
     }
 
-    /** Fails once, at the reading that is armed. */
+    /** Throws once, at the chosen reading. */
     private final class Failing implements Ticker {
         @Override
         public long nanos() {
@@ -66,14 +66,14 @@ class FailedStepTest {
         return lease;
     }
 
-    /** What the call came to; null if it threw. Time passes, and at that reading of the clock something fails. */
+    /** Makes the call and lets time pass, while the chosen clock reading throws. Returns null if the call itself threw. */
     private @Nullable CompletionStage<?> during(int reading, Supplier<CompletionStage<?>> call) {
         readingsLeft = reading;
         @Nullable CompletionStage<?> told = null;
         try {
             told = call.get();
         } catch (InternalError injected) {
-            // which tells the caller as well
+            // the exception informs the caller
         }
         try {
             cluster.pass(TTL.dividedBy(2));
@@ -85,7 +85,7 @@ class FailedStepTest {
         return told;
     }
 
-    /** Whether the caller knows what came of it. */
+    /** Whether the caller got a result or an exception. */
     private static boolean isTold(@Nullable CompletionStage<?> told) {
         return told == null || told.toCompletableFuture().isDone();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The string by which a lease goes to another process. */
+/** The encoding of a hand-over string. */
 class HandoverTest {
 
     private static final Token FIRST = Tokens.next(new Random(1));
@@ -38,7 +38,7 @@ class HandoverTest {
     }
 
     @Test
-    void itIsForWhoHasAListOfNodesInCommonWithTheGiver() {
+    void anAdopterNeedsOneOfTheGiversNodeLists() {
         assertThat(HANDOVER.isOfNodes(Set.of("redis-1:6379", "[::1]:6379"))).isTrue();
         assertThat(HANDOVER.isOfNodes(Set.of("[::1]:6379"))).isTrue();
         assertThat(HANDOVER.isOfNodes(Set.of("redis-1:6379"))).isFalse();

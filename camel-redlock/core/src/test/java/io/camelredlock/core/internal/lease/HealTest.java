@@ -10,7 +10,7 @@ import io.camelredlock.core.model.ModelCluster.Member;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How soon nodes that lost the keys of a lease have them again. */
+/** The engine restores keys that nodes have lost. */
 class HealTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -38,7 +38,7 @@ class HealTest {
     }
 
     @Test
-    void aNodeThatIsDownForLongMakesNothingGrow() {
+    void aLongOutageLeaksNothing() {
         a.link(2).down(true);
         LeaseRequest request = a.redlock().request("orders").autoExtend(true);
         Lease lease = cluster.await(a.redlock().acquireAsync(request)).orElseThrow();

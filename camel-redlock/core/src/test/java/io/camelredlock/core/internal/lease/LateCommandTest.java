@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands that nodes execute behind later ones, as those travelled on another connection. */
+/** Commands from a lost connection arrive after newer ones. */
 class LateCommandTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
@@ -46,7 +46,7 @@ class LateCommandTest {
         return cluster.await(member.redlock().acquireAsync(request)).orElseThrow();
     }
 
-    /** Lets the operator's look be answered, but not what it does then. */
+    /** Lets the inspection pass, and delays the removal. */
     private CompletableFuture<ForcedRelease> forceSlowly(Duration delay) {
         CompletableFuture<ForcedRelease> release =
                 operator.redlock().forceReleaseAsync(ORDERS).toCompletableFuture();
@@ -64,7 +64,7 @@ class LateCommandTest {
     }
 
     @Test
-    void anExtensionOfALostConnectionDoesNotShortenALaterOne() {
+    void aLateExtensionShortensNoKey() {
         a.link(2).down(true);
         LeaseRequest request = a.redlock().request("orders").timeout(Duration.ZERO);
         Lease lease = cluster.await(a.redlock().acquireAsync(request)).orElseThrow();
@@ -93,7 +93,7 @@ class LateCommandTest {
     }
 
     @Test
-    void aForcedReleaseThatFailedRemovesNobodyWhoCameLater() {
+    void aLateForcedReleaseSparesTheNextHolder() {
         Lease lease = hold(a);
         CompletableFuture<ForcedRelease> failed = forceSlowly(LATE);
         assertThat(cluster.awaitFailure(failed)).isInstanceOf(QuorumUnreachableException.class);
@@ -109,7 +109,7 @@ class LateCommandTest {
     }
 
     @Test
-    void aForcedReleaseLeavesAloneWhoComesInBetweenAndSaysSo() {
+    void aForcedReleaseNamesTheHolderItSpared() {
         Lease lease = hold(a);
         CompletableFuture<ForcedRelease> release = forceSlowly(Duration.ofMillis(20));
         cluster.await(lease.releaseAsync());

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Which nodes count in an extension, after they lost or rewound their memory (S-H). */
+/** The votes of nodes that lost their data or restored an old snapshot (S-H). */
 class LeaseCopiesTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -32,7 +32,7 @@ class LeaseCopiesTest {
         return lease;
     }
 
-    /** The node that forgets; as soon as it is healed, another one can no more be reached. */
+    /** Empties one node, and disconnects another as soon as the first is healed. */
     private ModelServer forgetsOneAndLosesAnother() {
         ModelServer healed = cluster.servers().get(1);
         healed.whenExecuted(() -> a.link(0).down(healed.heals() > 0));
@@ -54,7 +54,7 @@ class LeaseCopiesTest {
     }
 
     @Test
-    void aHealedNodeHasNoVoteBeforeARoundThatBeganLaterMadeItFull() {
+    void aHealedNodeCountsOnlyAfterALaterRound() {
         Lease lease = held();
         ModelServer healed = forgetsOneAndLosesAnother();
 
@@ -67,7 +67,7 @@ class LeaseCopiesTest {
     }
 
     @Test
-    void theLateAnswerOfAHealSaysNothingOnceAnotherHealIsOnItsWay() {
+    void anOutdatedHealDoesNotCount() {
         LeaseCopies copies = new LeaseCopies(1);
         Token outdated = new Token("a");
         Token present = new Token("b");
@@ -83,7 +83,7 @@ class LeaseCopiesTest {
     }
 
     @Test
-    void anExtensionThatAHealedNodeCouldNotSaveSaysWhy() {
+    void aFailedExtensionNamesProvisionalNodes() {
         Lease lease = held();
         ModelServer healed = forgetsOneAndLosesAnother();
         cluster.pass(TTL.dividedBy(2));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One of three nodes dies soon after a lease was granted: that costs nothing, as the other two have it. */
+/** A lease survives when one of three nodes dies soon after the grant. */
 class MinorityLossTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -41,7 +41,7 @@ class MinorityLossTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void noLockIsLostWhateverTheMomentAtWhichTheNodeDies(int dying) {
+    void aNodeMayDieAtAnyMoment(int dying) {
         int locks = 0;
         for (long micros = 0; micros < TTL.toMillis() * 1000 / 2; micros += 20 + micros / 8) {
             ModelCluster fresh = new ModelCluster(3);
@@ -65,7 +65,7 @@ class MinorityLossTest {
     void aNodeThatRefusedAtFirstHasTheLockSoonToo() {
         Member member = cluster.member("a");
         Resource orders = Resource.lock("orders");
-        cluster.servers().get(2).takeBy("rival", orders, Duration.ofMillis(10)); // which gives up at once
+        cluster.servers().get(2).takeBy("rival", orders, Duration.ofMillis(10)); // the rival gives up at once
         LeaseRequest request = member.redlock().request("orders").autoExtend(true);
         Lease lease = cluster.await(member.redlock().acquireAsync(request)).orElseThrow();
         assertThat(cluster.servers().get(2).isHeldBy("a", orders, 0)).isFalse();
@@ -78,7 +78,7 @@ class MinorityLossTest {
     }
 
     @Test
-    void aLockThatIsHeldForMomentsCostsNoFurtherRound() {
+    void aBriefLockCostsNoExtraRound() {
         Member member = cluster.member("a");
         LeaseRequest request = member.redlock().request("orders").autoExtend(true);
 
@@ -94,7 +94,7 @@ class MinorityLossTest {
     }
 
     @Test
-    void ofTwoWhoAdoptALeaseThatWasJustGrantedOneGetsIt() {
+    void oneOfTwoAdoptersGetsAFreshLease() {
         Member giver = cluster.member("giver");
         Member one = cluster.member("one");
         Member other = cluster.member("other");

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the nodes say of a lease when they are asked. */
+/** Verifying a lease with the nodes. */
 class VerificationTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
@@ -53,7 +53,7 @@ class VerificationTest {
     }
 
     @Test
-    void aMinorityThatForgotTakesNothingAway() {
+    void aMinorityMayLoseItsData() {
         cluster.pass(Duration.ofMillis(100)); // the third grant counts by then
         cluster.servers().get(1).delete(ORDERS);
 
@@ -62,7 +62,7 @@ class VerificationTest {
     }
 
     @Test
-    void itFindsOutWhatNoClockHereTells() {
+    void itDetectsAPauseOfAllLocalClocks() {
         lease.addListener((lost, loss) -> losses.add(loss));
         // as if this machine had stood still for a minute, all its clocks included
         cluster.servers().forEach(server -> server.stepClock(Duration.ofMinutes(1)));
@@ -77,7 +77,7 @@ class VerificationTest {
     }
 
     @Test
-    void nodesThatCameBackWithAnotherMemoryDoNotConfirm() {
+    void nodesWithOtherDataDoNotConfirm() {
         cluster.servers().get(0).restart();
         cluster.servers().get(1).restart();
         cluster.servers().get(2).delete(ORDERS);
@@ -99,7 +99,7 @@ class VerificationTest {
     }
 
     @Test
-    void aConfirmationThatComesAfterTheDeadlineIsNone() {
+    void aLateConfirmationDoesNotCount() {
         cluster.pass(lease.remaining().minusMillis(5));
         a.links().forEach(link -> link.delay(Duration.ofMillis(20)));
 
@@ -108,7 +108,7 @@ class VerificationTest {
     }
 
     @Test
-    void ofALeaseThatHasEndedNobodyIsAsked() {
+    void anEndedLeaseSendsNothing() {
         cluster.await(lease.releaseAsync());
 
         Verification found = verify();

@@ -31,7 +31,7 @@ class ChangingListsTest {
     private static final Duration TTL = Duration.ofSeconds(3);
 
     private final ModelCluster cluster = new ModelCluster(4);
-    private final Random random = new Random(7); // one for all, or their tokens are the same
+    private final Random random = new Random(7); // shared, or the members would draw equal tokens
 
     private final class Member {
 

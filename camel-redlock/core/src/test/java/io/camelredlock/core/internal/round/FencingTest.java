@@ -81,7 +81,7 @@ class FencingTest {
     }
 
     @Test
-    void theTokenOfSeveralResourcesMustBeAskedForByName() {
+    void severalResourcesHaveATokenEach() {
         Lease lease = cluster.tryAcquire(a, "orders", "stock").orElseThrow();
 
         assertThatThrownBy(lease::fencingToken).isInstanceOf(IllegalStateException.class);
@@ -92,7 +92,7 @@ class FencingTest {
     }
 
     @Test
-    void withoutFencingThereIsNoTokenAndItSaysSo() {
+    void withoutFencingTheTokenIsRefused() {
         Member plain = cluster.member("p", RedlockOptions.builder().fencing(false));
 
         Lease lease = cluster.tryAcquire(plain, "plain").orElseThrow();

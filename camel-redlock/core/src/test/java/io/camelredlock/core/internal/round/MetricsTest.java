@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the metrics of an engine are told, and asked. */
+/** The measurements that an engine reports. */
 class MetricsTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -33,7 +33,7 @@ class MetricsTest {
     private final Recorded recorded = new Recorded();
     private final Member member = cluster.member("a", RedlockOptions.builder().ttl(TTL), recorded);
 
-    /** Writes down what it is told. */
+    /** Records each measurement. */
     private static final class Recorded implements Metrics {
 
         private final List<String> told = new ArrayList<>();
@@ -72,7 +72,7 @@ class MetricsTest {
     }
 
     @Test
-    void aLeaseThatExpiresIsLostAndOneThatIsReleasedIsNot() {
+    void anExpiryIsALossButAReleaseIsNot() {
         Lease kept = cluster.tryAcquire(member, "kept").orElseThrow();
         Lease released = cluster.tryAcquire(member, "released").orElseThrow();
         assertThat(member.redlock().leases()).isEqualTo(2);
@@ -87,7 +87,7 @@ class MetricsTest {
     }
 
     @Test
-    void aWaitForAnEarlierHolderIsToldWithItsTime() {
+    void aTakeoverWaitIsTimed() {
         cluster.servers().forEach(ModelServer::forget);
 
         cluster.await(member.redlock().acquireAsync(member.redlock().request("orders")), TTL.multipliedBy(3));
@@ -134,7 +134,7 @@ class MetricsTest {
         "IIG, NO_QUORUM",
         "F, REFUSED"
     })
-    void aRoundHasNoQuorumWhenSoManyNodesAreMuteThatNoneCanBe(String letters, Metrics.Result result) {
+    void tooManyMissingVotesMeanNoQuorum(String letters, Metrics.Result result) {
         BitSet asked = new BitSet();
         asked.set(0, letters.length());
         Votes votes = Votes.awaited(3, asked);

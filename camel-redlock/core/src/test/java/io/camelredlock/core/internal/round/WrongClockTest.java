@@ -37,7 +37,7 @@ class WrongClockTest {
         cluster.servers().forEach(server -> server.longest(TTL));
     }
 
-    /** A member that has looked at all clocks for long enough. */
+    /** A member that has sampled all clocks. */
     private Member settled(String id) {
         Member member = cluster.member(id);
         cluster.pass(Duration.ofSeconds(10));
@@ -98,7 +98,7 @@ class WrongClockTest {
 
     @ParameterizedTest
     @EnumSource(Takeover.class)
-    void theFirstGrantOfANewMemberDoesNotSpreadTheWrongTime(Takeover takeover) {
+    void aFirstGrantDoesNotSpreadTheWrongTime(Takeover takeover) {
         ModelCluster fresh = new ModelCluster(3, takeover);
         fresh.servers().forEach(server -> server.longest(TTL));
         fresh.servers().get(0).stepClock(HALF_A_DAY);
@@ -120,7 +120,7 @@ class WrongClockTest {
     }
 
     @Test
-    void aNewMemberWhoseOwnClockIsWrongDoesNotBelieveTheWrongNode() {
+    void aWrongLocalClockConfirmsNoWrongNode() {
         set(0, Duration.ofMinutes(1));
         Member member = cluster.member("a", Duration.ofHours(1));
         member.link(2).delay(Duration.ofMillis(3)); // so that the first two would decide
@@ -136,7 +136,7 @@ class WrongClockTest {
     }
 
     @Test
-    void aClockThatBecomesWrongWhileALeaseIsHeldDisturbsItNot() {
+    void aLeaseSurvivesAClockThatTurnsWrong() {
         Member member = settled("a");
         Lease lease = cluster.await(member.redlock()
                         .acquireAsync(member.redlock().request("orders").autoExtend(true)))
@@ -174,7 +174,7 @@ class WrongClockTest {
     }
 
     @Test
-    void withOnlyOneRightClockInReachNobodyHoldsAndTheMessageSaysWhy() {
+    void aMissingQuorumNamesTheWrongClock() {
         set(0, HALF_A_DAY);
         Member member = settled("a");
         member.link(1).down(true);
@@ -187,7 +187,7 @@ class WrongClockTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void halfOfTheClocksMayBeWrongWhereNoQuorumCanDoWithoutThem(int nodes) {
+    void halfOfTheClocksAreNoOutliers(int nodes) {
         ModelCluster even = new ModelCluster(nodes);
         even.servers().subList(0, (nodes + 1) / 2).forEach(server -> server.stepClock(HALF_A_DAY));
         Member member = even.member("a");
@@ -214,7 +214,7 @@ class WrongClockTest {
     }
 
     @Test
-    void withoutFencingAWrongClockMattersToNobody() {
+    void withoutFencingAWrongClockIsIgnored() {
         server(0).stepClock(HALF_A_DAY);
         Member member = cluster.member("a", RedlockOptions.builder().ttl(TTL).fencing(false));
         cluster.pass(Duration.ofSeconds(10));

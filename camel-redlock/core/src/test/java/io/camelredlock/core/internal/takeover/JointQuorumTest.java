@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which nodes are enough, of one list or of two (S-N3). */
+/** Quorums of one or two node lists (S-N3). */
 class JointQuorumTest {
 
     private static BitSet nodes(String digits) {
@@ -23,7 +23,7 @@ class JointQuorumTest {
         return new Quorum(List.of(lists).stream().map(JointQuorumTest::nodes).toList());
     }
 
-    /** All sets of nodes up to 8 that are enough. */
+    /** All quorums among up to 8 nodes. */
     private static List<BitSet> all(Quorum quorum) {
         List<BitSet> all = new ArrayList<>();
         for (long bits = 1; bits < 512; bits++) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What time it is on the nodes. */
+/** The estimate of the nodes' time. */
 class NodeClocksTest {
 
     private static final long MILLI = 1_000_000;
@@ -19,12 +19,12 @@ class NodeClocksTest {
 
     private static final long SLACK = 100;
 
-    /** A process whose monotonic clock shows what a test says, and its wall clock so much more than the right time. */
-    private static final class Process implements Ticker {
+    /** A process with a settable monotonic clock and an offset on its wall clock. */
+    private static final class SettableTicker implements Ticker {
         private final long wallAheadMillis;
         private long nowMillis;
 
-        Process(long wallAheadMillis) {
+        SettableTicker(long wallAheadMillis) {
             this.wallAheadMillis = wallAheadMillis;
         }
 
@@ -39,14 +39,14 @@ class NodeClocksTest {
         }
     }
 
-    private Process process = new Process(0);
+    private SettableTicker process = new SettableTicker(0);
     private NodeClocks clocks = clocks(3);
 
     private NodeClocks clocks(int nodes) {
         return new NodeClocks(Quorum.of(nodes), SLACK, new PassedTime(process));
     }
 
-    /** An answer that took 20 ms and shows a clock that is ahead by so much of the right one, which is ours beyond the epoch. */
+    /** A reply that took 20 ms, from a clock with this offset. */
     private void see(int node, long atMillis, long aheadMillis) {
         process.nowMillis = atMillis + 10;
         clocks.observe(
@@ -55,15 +55,15 @@ class NodeClocksTest {
     }
 
     @Test
-    void ourOwnClockCountsBeforeANodeTells() {
+    void ourClockServesUntilNodesReply() {
         clocks.observe(0, ClockSample.NONE);
 
         assertThat(clocks.millis(5 * MILLI)).isEqualTo(EPOCH + 5);
     }
 
     @Test
-    void itGoesOnByOurMonotonicClockWhichMayBeNegative() {
-        process = new Process(3_600_000);
+    void theEstimateFollowsTheMonotonicClock() {
+        process = new SettableTicker(3_600_000);
         clocks = clocks(1);
         see(0, -1_000, 0);
 
@@ -81,17 +81,17 @@ class NodeClocksTest {
     }
 
     @Test
-    void aSlowAnswerTellsNothing() {
+    void aSlowReplyIsIgnored() {
         see(0, 100, 0);
         clocks.observe(0, new ClockSample(EPOCH, 0, 51 * MILLI));
 
         assertThat(clocks.millis(100 * MILLI)).isEqualTo(EPOCH + 100);
     }
 
-    /** Looks at nodes with these clocks, by seconds ahead; {@code ?} is one that was not seen. */
+    /** Samples clocks with these offsets in seconds; {@code ?} skips a node. */
     private void see(String seconds, long wallAheadSeconds) {
         String[] each = seconds.split(" ");
-        process = new Process(wallAheadSeconds * 1000);
+        process = new SettableTicker(wallAheadSeconds * 1000);
         clocks = clocks(each.length);
         for (int node = 0; node < each.length; node++) {
             if (!each[node].equals("?")) {
@@ -154,7 +154,7 @@ class NodeClocksTest {
     }
 
     @Test
-    void aTimeNotedBeforeASuspensionSaysNothing() {
+    void aSampleFromBeforeASuspensionIsIgnored() {
         see("0 0 0", 0);
         process.nowMillis = 3_600_000;
 

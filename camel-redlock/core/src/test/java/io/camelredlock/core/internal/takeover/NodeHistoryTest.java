@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a node's grant is evidence: every sentence of S-T2, S-T3 and S-T4 at its edge. */
+/** The boundaries of S-T2, S-T3 and S-T4. */
 class NodeHistoryTest {
 
     private static final long MILLI = 1_000_000;
@@ -38,7 +38,7 @@ class NodeHistoryTest {
     private String neverClean = "";
     private long last;
 
-    /** A reply to what was sent then, by our clock in milliseconds, one millisecond each way. */
+    /** A reply to a command sent at this millisecond, with 1 ms each way. */
     private Evidence reply(long sent) {
         return reply(sent, sent + 2);
     }
@@ -48,7 +48,7 @@ class NodeHistoryTest {
         return new Evidence(new Incarnation(marker, run, data), clock, vanished, neverClean);
     }
 
-    /** A grant, with looks at the node every two seconds before it. */
+    /** A grant, preceded by a sample every two seconds. */
     private GrantTrust grantAt(long sent) {
         for (long look = last + 2_000; look < sent; look += 2_000) {
             see(reply(look));
@@ -68,13 +68,13 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aMarkerOlderThanAnybodyCanHoldMakesItsNodeCleanAtFirstSight() {
+    void anOldMarkerIsCleanAtOnce() {
         assertThat(grantAt(0)).isEqualTo(GrantTrust.CLEAN);
     }
 
     @ParameterizedTest
     @CsvSource({"12000, YOUNG", "12001, CLEAN"})
-    void theAgeOfAMarkerCountsBeyondTheLongestTtlAndTwoSeconds(long age, GrantTrust.Kind expected) {
+    void aMarkerIsOldAfterMaxTtlAndTwoSeconds(long age, GrantTrust.Kind expected) {
         marker = "a:run:data:" + (EPOCH + 1 - age);
         assertThat(kindAt(0)).isEqualTo(expected);
     }
@@ -91,7 +91,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void whatAClientWatchedDoesNotGrowOldByTheNodesClock() {
+    void theNodesClockCannotAgeKnownData() {
         marker = "a:run:data:" + EPOCH;
         see(reply(0, 60)); // too slow to tell the time
         stepMillis = Duration.ofHours(1).toMillis();
@@ -121,7 +121,7 @@ class NodeHistoryTest {
                 "run:data:0",
                 "a:run:data:-1"
             })
-    void aMarkerThatIsMissingOrOfAnotherServerIsNeverClean(String bad) {
+    void aMissingOrForeignMarkerIsNeverClean(String bad) {
         marker = bad;
 
         assertThat(kindAt(0)).isEqualTo(GrantTrust.Kind.UNCLEAN);
@@ -129,7 +129,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void theFirstMarkerThatMatchesContinuesTheMemoryThatHadNone() {
+    void theFirstMarkerContinuesTheIncarnation() {
         marker = "";
         see(reply(0));
         marker = "a:run:data:" + (EPOCH + 4);
@@ -138,7 +138,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aMarkerThatVanishesEndsTheMemory() {
+    void aVanishedMarkerEndsTheIncarnation() {
         grantAt(0);
         String before = marker;
         marker = "";
@@ -150,7 +150,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aGrantOfAnEarlierMemoryIsNoEvidence() {
+    void aGrantOfAnEarlierIncarnationIsUnclean() {
         Evidence earlier = reply(0);
         see(earlier);
         marker = "b:run:data:0";
@@ -188,7 +188,7 @@ class NodeHistoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {3_600_000, TOLERANCE - 1, -TOLERANCE + 1, -3_600_000})
-    void aStepOfTheClockMakesTheNodeUncleanForAsLongAsAnybodyCanHold(long step) {
+    void aClockStepIsUncleanForOneWindow(long step) {
         grantAt(0);
         stepMillis = step;
 
@@ -199,7 +199,7 @@ class NodeHistoryTest {
 
     @ParameterizedTest
     @CsvSource({"0, 125", "25, 100"})
-    void looksAsSlowAsAllowedAtAClockThatStandsStillShowNoStep(long firstRead, long secondRead) {
+    void slowSamplesOfASteadyClockShowNoStep(long firstRead, long secondRead) {
         see(read(0, firstRead, 25));
         Evidence second = read(100, secondRead, 125);
 
@@ -227,7 +227,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aStepThatOnlyASlowAnswerShowedDoesNotHideTheNextOne() {
+    void aStepInASlowReplyHidesNoLaterStep() {
         grantAt(0);
         stepMillis = 3_600_000;
         see(reply(100, 300));
@@ -239,7 +239,7 @@ class NodeHistoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {TOLERANCE - 2, -TOLERANCE + 2})
-    void stepsWithinTheToleranceCountWithHalfOfBothRoundTrips(long step) {
+    void roundTripsCountTowardsTheTolerance(long step) {
         grantAt(0);
         stepMillis = step;
 
@@ -259,7 +259,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aStepIsSeenThoughTheLastLookWasLongAgo() {
+    void aStepIsDetectedAcrossAGap() {
         grantAt(0);
         stepMillis = 60;
 
@@ -269,7 +269,7 @@ class NodeHistoryTest {
 
     @ParameterizedTest
     @CsvSource({"5000, CLEAN", "5001, UNCLEAN"})
-    void aClockThatWasOutOfSightMayHaveSteppedAndSteppedBack(long gap, GrantTrust.Kind expected) {
+    void aGapInTheSamplesCountsAsAStep(long gap, GrantTrust.Kind expected) {
         grantAt(0);
         grantAt(2_000);
         last = 2_000 + gap;
@@ -279,7 +279,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aStepThatOnlyASlowAnswerShowedWasUndoneIfTheNextQuickOneShowsNone() {
+    void undoingAStepIsAnotherStep() {
         grantAt(0);
         stepMillis = -1_000;
         see(reply(100, 300));
@@ -291,9 +291,9 @@ class NodeHistoryTest {
     }
 
     @Test
-    void aSlowDriftIsForgottenBeyondTheTimeAnybodyCanHold() {
+    void driftBeforeTheWindowIsForgotten() {
         for (int i = 0; i < 200; i++) {
-            stepMillis = i; // 1 ms in 500: 20 ms in the time anybody can hold
+            stepMillis = i; // 1 ms in 500, or 20 ms per window
             assertThat(kindAt(i * 500L)).isEqualTo(GrantTrust.Kind.CLEAN);
         }
     }

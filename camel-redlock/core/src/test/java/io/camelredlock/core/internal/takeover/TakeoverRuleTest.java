@@ -61,8 +61,7 @@ class TakeoverRuleTest {
         "STRICT, cc-, 1, true",
         "STRICT, c--, 2, false"
     })
-    void anAttemptIsDecidedWhenNoMoreCleanGrantCouldSpareTheWait(
-            Takeover takeover, String grants, int outstanding, boolean decided) {
+    void anAttemptAwaitsVotesThatMayAvoidAWait(Takeover takeover, String grants, int outstanding, boolean decided) {
         BitSet out = new BitSet();
         out.set(grants.length() - outstanding, grants.length());
         assertThat(rule(takeover, grants).isDecided(grants(grants), out)).isEqualTo(decided);
@@ -118,8 +117,8 @@ class TakeoverRuleTest {
         "STRICT, bb-, false",
         "CLASSIC, bb-, false"
     })
-    void slowGrantsAreLookedAtAgainOnlyWhereItMaySpareAWait(Takeover takeover, String grants, boolean again) {
-        assertThat(rule(takeover, grants).wantsSecondLook(grants(grants))).isEqualTo(again);
+    void clocksAreRecheckedOnlyToAvoidAWait(Takeover takeover, String grants, boolean again) {
+        assertThat(rule(takeover, grants).needsClockRecheck(grants(grants))).isEqualTo(again);
     }
 
     private static long unasked() {
@@ -127,7 +126,7 @@ class TakeoverRuleTest {
     }
 
     @Test
-    void nothingIsWaitedForWhereTheEvidenceIsThereOrNotAskedFor() {
+    void cleanQuorumsAndClassicNeedNoWait() {
         assertThat(rule(Takeover.GUARDED, "cuc").waitEnd(grants("cuc"), TakeoverRuleTest::unasked))
                 .isEmpty();
         assertThat(rule(Takeover.CLASSIC, "uu-").waitEnd(grants("uu-"), TakeoverRuleTest::unasked))

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
-/** For some seconds no thread can be had, or no timer: what should have happened meanwhile happens afterwards. */
+/** Threads or timers are unavailable for some seconds, and the engine catches up afterwards. */
 class FailingThreadsTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -67,7 +67,7 @@ class FailingThreadsTest {
     }
 
     @Test
-    void aLossIsToldAsSoonAsThereIsAThreadAndTheMemberCompetesAgain() {
+    void aLossIsReportedOnceThreadsReturn() {
         LeaderElection election = election(engine(clock, task -> {
             refuseIfExhausted();
             task.run();
@@ -89,13 +89,13 @@ class FailingThreadsTest {
 
         assertThat(told).containsExactly("gained", "lost");
         other.stop(CompletableFuture.completedFuture(null));
-        cluster.pass(OUTAGE); // who did not see the nodes for a while waits before it leads
+        cluster.pass(OUTAGE); // the gap in the clock samples causes a takeover wait
         assertThat(told).containsExactly("gained", "lost", "gained");
         assertThat(election.isLeader()).isTrue();
     }
 
     @Test
-    void aTimerThatCouldNotBeScheduledComesAllTheSame() {
+    void aRefusedTimerStillFires() {
         Scheduler scheduler = (task, delayNanos) -> {
             refuseIfExhausted();
             return clock.schedule(task, delayNanos);
@@ -109,7 +109,7 @@ class FailingThreadsTest {
         cluster.pass(OUTAGE);
         assertThat(refused).as("timers that were refused").isPositive();
         exhausted = false;
-        engine.acquireAsync(engine.request("anything")); // whatever comes next finds what was refused
+        engine.acquireAsync(engine.request("anything")); // the next call retries the refused timers
         cluster.pass(OUTAGE);
 
         assertThat(election.isLeader()).isTrue();

@@ -12,8 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The monotonic clock goes on while the machine is suspended (S-L1). */
+/** The ticker includes the time that the machine was suspended (S-L1). */
 class SystemTickerTest {
+
+    /** A busy machine can pause the thread between the reads of the two clocks. */
+    private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private final AtomicLong suspended = new AtomicLong();
     private final SystemTicker ticker = new SystemTicker(() -> System.nanoTime() + suspended.get());
@@ -24,11 +27,11 @@ class SystemTickerTest {
 
         suspended.set(Duration.ofHours(1).toNanos());
 
-        assertThat(Duration.ofNanos(ticker.nanos() - before)).isGreaterThanOrEqualTo(Duration.ofHours(1));
+        assertThat(Duration.ofNanos(ticker.nanos() - before)).isCloseTo(Duration.ofHours(1), PAUSE);
     }
 
     @Test
-    void aThreadThatStoodStillBetweenTheTwoClocksWasNotSuspended() {
+    void aPauseBetweenTwoReadsIsNoSuspension() {
         AtomicLong stoodStill = new AtomicLong();
         SystemTicker late = new SystemTicker(() -> System.nanoTime() + stoodStill.getAndSet(0));
         long before = late.nanos();
@@ -64,7 +67,7 @@ class SystemTickerTest {
 
         suspended.addAndGet(Duration.ofMinutes(1).toNanos());
 
-        assertThat(Duration.ofNanos(ticker.nanos() - before)).isGreaterThanOrEqualTo(Duration.ofMinutes(1));
+        assertThat(Duration.ofNanos(ticker.nanos() - before)).isCloseTo(Duration.ofMinutes(1), PAUSE);
     }
 
     @Test
@@ -97,7 +100,7 @@ class SystemTickerTest {
         suspended.set(Duration.ofHours(1).toNanos());
         sure.nanos();
 
-        assertThat(Duration.ofNanos(passed.notAhead() - before)).isGreaterThanOrEqualTo(Duration.ofHours(1));
+        assertThat(Duration.ofNanos(passed.notAhead() - before)).isCloseTo(Duration.ofHours(1), PAUSE);
     }
 
     @Test
@@ -117,7 +120,7 @@ class SystemTickerTest {
     }
 
     @Test
-    void whenTheFileCannotBeReadAnyMoreTheBootClockStandsStill(@TempDir Path folder) throws IOException {
+    void anUnreadableFileStopsTheBootClock(@TempDir Path folder) throws IOException {
         Path uptime = Files.writeString(folder.resolve("uptime"), "12.34 5.67\n");
         BootClock bootClock = new BootClock.Uptime(new RandomAccessFile(uptime.toFile(), "r"));
 

@@ -21,7 +21,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.Test;
 
-/** On whose threads the results of an engine come. */
+/** The threads that deliver an engine's results. */
 class UserCallbacksTest {
 
     private static final Duration ENOUGH = Duration.ofMillis(100);
@@ -31,7 +31,7 @@ class UserCallbacksTest {
     private final Deque<Runnable> tasks = new ArrayDeque<>();
 
     @Test
-    void aLeaseAndItsReleaseComeOnTheExecutorThatWasGiven() {
+    void resultsArriveOnTheGivenExecutor() {
         CompletableFuture<Optional<Lease>> acquiring = redlock.acquireAsync(redlock.request("orders"), tasks::add);
         cluster.pass(ENOUGH);
         assertThat(acquiring).isNotDone();
@@ -48,7 +48,7 @@ class UserCallbacksTest {
     }
 
     @Test
-    void aLeaseThatIsNotWantedAnyMoreWhenItsTurnComesIsGivenBack() {
+    void aLeaseCancelledBeforeDeliveryIsReleased() {
         CompletableFuture<Optional<Lease>> acquiring = redlock.acquireAsync(redlock.request("orders"), tasks::add);
         cluster.pass(ENOUGH);
         acquiring.cancel(true);
@@ -69,7 +69,7 @@ class UserCallbacksTest {
     }
 
     @Test
-    void aLeaseForWhichNoThreadCanBeHadIsGivenBack() {
+    void anUndeliverableLeaseIsReleased() {
         CompletableFuture<Optional<Lease>> acquiring = redlock.acquireAsync(redlock.request("orders"), task -> {
             throw new OutOfMemoryError("unable to create native thread");
         });
@@ -105,7 +105,7 @@ class UserCallbacksTest {
         assertThat(failures).hasSize(2).hasOnlyElementsOfType(LeaseLostException.class);
     }
 
-    /** What blocks there must stop neither a node nor the timers. */
+    /** User code must block neither a node nor the timers. */
     @Test
     void aFullExecutorFallsBackToANewThread() {
         List<Runnable> threads = new ArrayList<>();

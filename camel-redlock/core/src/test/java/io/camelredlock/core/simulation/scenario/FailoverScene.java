@@ -31,7 +31,7 @@ final class FailoverScene {
 
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random = new SplittableRandom(1);
-    private final Referee referee = new Referee(time, new Figures(), true, MAX_TTL.toNanos(), MAX_TTL.toNanos());
+    private final Referee referee = new Referee(time, new Figures(), true, false, MAX_TTL.toNanos());
     private final List<ModelGroup> groups;
     private int members;
 

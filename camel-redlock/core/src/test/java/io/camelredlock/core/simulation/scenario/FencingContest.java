@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Five processes take one lock in turn, whose wall clocks are wrong; in each round of five grants another minority of the nodes may
- * be down, come back empty, or come back with what it knew some time ago. All drawn from one seed.
+ * Five processes with wrong wall clocks take one lock in turn. After every five grants another minority of nodes fails,
+ * restarts empty or restores an old snapshot.
  */
 final class FencingContest {
 
@@ -52,7 +52,7 @@ final class FencingContest {
         servers.forEach(server -> server.longest(TTL));
     }
 
-    /** Goes on until so many grants have been made. */
+    /** Runs until this number of grants. */
     FencingContest run(int acquisitions) {
         for (int i = 0; i < PROCESSES; i++) {
             join(i);

@@ -25,13 +25,12 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Three members contend for a lock in virtual time while their list of nodes is changed: they are restarted one by one, and links
- * and processes fail. The model knows no fingerprints, which would keep out whoever has another list: what keeps two from holding
- * are the quorums alone.
+ * Three members contend for a lock while a rolling restart changes their node list, and links and processes fail. The model
+ * has no fingerprints, so only the quorums prevent two holders.
  */
 public final class RollingChange {
 
-    /** What is changed; nodes by number. */
+    /** The node numbers before and after the change. */
     public enum Change {
         ONE_NODE_IS_REPLACED(List.of(0, 1, 2), List.of(0, 1, 3)),
         THREE_NODES_BECOME_FIVE(List.of(0, 1, 2), List.of(0, 1, 2, 3, 4)),
@@ -45,7 +44,7 @@ public final class RollingChange {
             this.after = after;
         }
 
-        /** What a member knows in that phase. */
+        /** A member's node lists in that phase. */
         public NodeLists lists(Phase phase, List<? extends Node> links) {
             return switch (phase) {
                 case OLD -> NodeLists.of(of(before, links));
@@ -64,14 +63,14 @@ public final class RollingChange {
         }
     }
 
-    /** Which list a member has. */
+    /** The phases of the change. */
     public enum Phase {
         OLD,
         BOTH,
         NEW
     }
 
-    /** What came of it. */
+    /** The result of a schedule. */
     record Result(List<String> violations, List<Integer> termsByPhase) {}
 
     private static final Duration TTL = Duration.ofSeconds(1);
@@ -79,7 +78,7 @@ public final class RollingChange {
 
     private final VirtualTime time = new VirtualTime();
     private final Figures figures = new Figures();
-    private final Referee referee = new Referee(time, figures, true, 0, TTL.toNanos());
+    private final Referee referee = new Referee(time, figures, true, false, TTL.toNanos());
     private final List<ModelServer> servers;
     private final List<Member> members = new ArrayList<>();
     private final List<Integer> terms = new ArrayList<>();
@@ -122,7 +121,7 @@ public final class RollingChange {
             members.set(number, new Member(next));
             pass(100, 1_500);
         }
-        pass(1_500, 3_000); // what the last one left behind has expired by then
+        pass(1_500, 3_000); // lets the keys of the previous process expire
     }
 
     private void pass(int fromMillis, int toMillis) {

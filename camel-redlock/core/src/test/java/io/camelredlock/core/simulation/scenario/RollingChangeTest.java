@@ -24,7 +24,7 @@ class RollingChangeTest {
                 .toList();
     }
 
-    /** Through both lists nobody holds twice, and all get their turn. */
+    /** With a phase on both lists, holders never overlap and every member gets its turn. */
     private static void roll(Change change) {
         List<RollingChange.Result> results = run(change, SCHEDULES, Phase.OLD, Phase.BOTH, Phase.NEW);
 
@@ -56,7 +56,7 @@ class RollingChangeTest {
 
     @ParameterizedTest
     @EnumSource
-    void straightFromOneListToTheOtherTwoDo(Change change) {
+    void skippingTheJointPhaseGivesTwoHolders(Change change) {
         long violating = run(change, 100, Phase.OLD, Phase.NEW).stream()
                 .filter(result -> !result.violations().isEmpty())
                 .count();

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What befell users of other locks, where no single class is to blame. */
-class MisfortuneTest {
+/** Common faults of lock libraries that involve several classes. */
+class CommonPitfallsTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
 
@@ -31,7 +31,7 @@ class MisfortuneTest {
                         member.redlock().request("orders").autoExtend(true).timeout(timeout));
     }
 
-    /** Tells what it hears, and then does this. */
+    /** Records each event and then runs the action. */
     private ElectionListener listener(Runnable onGain, Runnable onLoss) {
         return new ElectionListener() {
             @Override
@@ -53,7 +53,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void aListenerThatFailsDisturbsNeitherTheElectionNorTheLease() {
+    void aFailingListenerIsHarmless() {
         LeaderElection election = a.redlock()
                 .election(
                         "orders",
@@ -91,7 +91,7 @@ class MisfortuneTest {
     }
 
     @Test
-    void aLossThatComesWithTheGainIsToldAfterItAndEndsTheTerm() {
+    void anImmediateLossIsReportedAfterTheGain() {
         LeaderElection election = a.redlock().election("orders", listener(this::forgetLeadership, () -> {}));
         election.start();
         cluster.pass(Duration.ofMillis(20));
@@ -108,7 +108,7 @@ class MisfortuneTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5, 10, 50, 99})
-    void aTtlTooSmallToBeOfUseIsRefusedBeforeAnythingIsSent(long millis) {
+    void aTinyTtlIsRefusedBeforeAnyTraffic(long millis) {
         RedlockOptionsBuilder options = RedlockOptions.builder().ttl(Duration.ofMillis(millis));
 
         assertThatThrownBy(options::build)
@@ -156,12 +156,12 @@ class MisfortuneTest {
         a.links().forEach(ModelNode::thaw);
         cluster.pass(Duration.ofMillis(50));
 
-        Duration takeover = TTL.multipliedBy(2); // the nodes were out of sight
+        Duration takeover = TTL.multipliedBy(2); // the clock samples have a gap
         assertThat(cluster.await(acquiring(a, takeover), takeover)).isPresent();
     }
 
     @Test
-    void everySituationIsToldApart() throws Exception {
+    void eachOutcomeHasItsOwnResult() throws Exception {
         Member b = cluster.member("b");
         Lease lease = cluster.tryAcquire(a, "orders").orElseThrow();
         assertThat(cluster.tryAcquire(b, "orders")).as("held by another").isEmpty();

@@ -27,10 +27,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Another thread ends a lease at each moment at which the engine reads the clock, while nodes lose the keys, are healed and
- * extended. A node cannot tell a late heal from a wanted one, so nothing that makes or prolongs a key may be sent behind that end.
+ * Another thread ends a lease at each clock reading of a heal or extension. A node cannot recognize a late heal, so the
+ * engine must send nothing afterwards that creates or extends a key.
  */
-class NothingBehindReleaseTest {
+class CommandsAfterReleaseTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
     private static final int MOMENTS = 1_600;
@@ -60,10 +60,7 @@ class NothingBehindReleaseTest {
             redlock = new Redlock(nodes, options, environment);
         }
 
-        /**
-         * A node loses the keys, and gets them back after the next extension. At that reading of the clock the engine's thread is held up
-         * in its step: another thread ends the lease, and answers come.
-         */
+        /** Lets a node lose the keys and be healed. At the chosen clock reading, another thread ends the lease and replies arrive. */
         void play(int reading, Consumer<Lease> before, Consumer<Lease> during) {
             Lease lease = cluster.await(
                             redlock.acquireAsync(redlock.request("orders").autoExtend(true)))
@@ -84,7 +81,7 @@ class NothingBehindReleaseTest {
             return readingsLeft <= 0;
         }
 
-        /** What the nodes were sent behind the end that could make or prolong a key. */
+        /** The commands after the end that could create or extend a key. */
         List<Verb> strays() {
             return nodes.stream().flatMap(node -> node.strays.stream()).toList();
         }
@@ -116,7 +113,7 @@ class NothingBehindReleaseTest {
         }
     }
 
-    /** Notes what is sent behind a release, or behind another end. */
+    /** Records the commands that follow the end of the lease. */
     private static final class RecordingNode implements ForwardingNode {
         private final ModelNode link;
         private final List<Verb> strays = new ArrayList<>();
@@ -143,7 +140,7 @@ class NothingBehindReleaseTest {
     }
 
     @Test
-    void aReleaseIsTheLastThatANodeIsSent() {
+    void nothingIsSentAfterARelease() {
         int heals = 0;
         for (int moment = 1; moment < MOMENTS; moment++) {
             Scene scene = new Scene(moment);
@@ -164,7 +161,7 @@ class NothingBehindReleaseTest {
     }
 
     @Test
-    void nothingIsSentForALeaseOnceItIsHandedOver() {
+    void nothingIsSentAfterAHandover() {
         int given = 0;
         for (int moment = 1; moment < MOMENTS; moment++) {
             Scene scene = new Scene(moment);

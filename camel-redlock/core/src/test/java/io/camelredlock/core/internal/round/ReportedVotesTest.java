@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whatever an engine answers, who asked can see what each node said. */
-class ToldVotesTest {
+/** Results and exceptions include each node's vote. */
+class ReportedVotesTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
 
@@ -34,7 +34,7 @@ class ToldVotesTest {
     }
 
     @Test
-    void ofWhoHolds() {
+    void aHolderHasVotes() {
         hold();
 
         Holder holder = cluster.await(cluster.member("b").redlock().inspectAsync("orders"))
@@ -44,7 +44,7 @@ class ToldVotesTest {
     }
 
     @Test
-    void ofALoss() {
+    void aLossHasVotes() {
         Lease lease = hold();
         cluster.pass(TTL);
 
@@ -55,7 +55,7 @@ class ToldVotesTest {
     }
 
     @Test
-    void ofATakeoverThatThereWasNoTimeFor() {
+    void aPendingTakeoverHasVotes() {
         hold();
         cluster.servers().forEach(ModelServer::forget);
         Member next = cluster.member("b");
