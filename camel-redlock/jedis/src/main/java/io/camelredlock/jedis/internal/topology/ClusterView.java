@@ -16,9 +16,11 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * @param reports the owner of each cell that has one
  * @param witnesses the nodes to ask according to this reply. It includes the answering node only if that is the whole cluster, so the
  *     client stops asking a node that all others have forgotten
+ * @param nodeIds the ids of all nodes that the answering one knows
  * @param askedNanos when the client began to ask
  */
-record ClusterView(Map<Cell, WitnessReport> reports, List<NodeAddress> witnesses, long askedNanos) {
+record ClusterView(
+        Map<Cell, WitnessReport> reports, List<NodeAddress> witnesses, List<String> nodeIds, long askedNanos) {
 
     /** Reads the reply of the node at that address. */
     static ClusterView parse(String reply, NodeAddress asked, long askedNanos) {
@@ -49,7 +51,7 @@ record ClusterView(Map<Cell, WitnessReport> reports, List<NodeAddress> witnesses
                 }
             }
         }
-        return new ClusterView(reports, witnesses, askedNanos);
+        return new ClusterView(reports, witnesses, nodes.stream().map(Line::id).toList(), askedNanos);
     }
 
     Optional<WitnessReport> report(Cell cell) {

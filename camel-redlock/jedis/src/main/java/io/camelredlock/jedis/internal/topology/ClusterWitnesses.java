@@ -3,6 +3,8 @@ package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,8 @@ public final class ClusterWitnesses {
     private final Map<NodeAddress, Witness<ClusterView>> witnesses = new LinkedHashMap<>();
     private final TroubleLog trouble;
     private final Set<Cell> closed = new HashSet<>();
+    private Set<String> nodeIds = Set.of();
+    private volatile boolean isAmbiguous;
     private volatile String remark = "";
 
     public ClusterWitnesses(NodeUri uri, TopologySettings settings) {
@@ -33,19 +37,17 @@ public final class ClusterWitnesses {
     }
 
     public MasterLocator locator(Cell cell) {
-        return cells.stream()
-                .filter(locator -> locator.cell == cell)
-                .findFirst()
-                .orElseThrow();
+        return cells.get(cell.ordinal());
     }
 
     private synchronized void recount() {
-        List<ClusterView> views = freshViews();
-        discover(views);
-        boolean isComplete = witnesses.values().stream().noneMatch(Witness::isPending);
+        identify();
+        discover();
+        boolean isComplete = !isPending(witnesses.keySet());
+        List<ClusterView> views = isAmbiguous ? List.of() : ownViews();
         for (CellLocator locator : cells) {
             locator.count(
-                    freshViews().stream()
+                    views.stream()
                             .flatMap(view -> view.report(locator.cell).stream())
                             .toList(),
                     isComplete);
@@ -60,14 +62,29 @@ public final class ClusterWitnesses {
         }
     }
 
-    /** Asks the configured addresses only while a cell lacks a master: they are usually other names of nodes that are asked anyway. */
-    private void discover(List<ClusterView> views) {
+    /**
+     * Keeps to one cluster. The address of a dead node may pass to a node of another cluster, whose majority must not give a
+     * mandate. Only a configured address can introduce a new cluster, and only after the known one has fallen silent.
+     */
+    private void identify() {
+        List<ClusterView> configured = freshViews(uri.addresses()).toList();
+        List<ClusterView> own = ownViews();
+        if (!own.isEmpty()) {
+            nodeIds = own.stream().flatMap(view -> view.nodeIds().stream()).collect(Collectors.toSet());
+        } else if (!configured.isEmpty()) {
+            nodeIds = Set.copyOf(configured.get(0).nodeIds());
+        }
+        isAmbiguous = !configured.stream().allMatch(this::isOwn);
+    }
+
+    /** Drops the configured addresses once all is well: they are usually other names of nodes that are asked anyway. */
+    private void discover() {
         if (closed.size() == cells.size()) {
             return;
         }
         Set<NodeAddress> wanted = new HashSet<>();
-        views.forEach(view -> wanted.addAll(view.witnesses()));
-        if (masters().size() < cells.size()) {
+        ownViews().forEach(view -> wanted.addAll(view.witnesses()));
+        if (isAmbiguous || isPending(uri.addresses()) || masters().size() < cells.size()) {
             wanted.addAll(uri.addresses());
             wanted.addAll(witnesses.keySet());
         }
@@ -85,11 +102,27 @@ public final class ClusterWitnesses {
         return new Witness<>(address, settings, new ClusterQuery(address, settings.credentials()), this::recount);
     }
 
-    private List<ClusterView> freshViews() {
-        return witnesses.values().stream()
+    private boolean isPending(Collection<NodeAddress> addresses) {
+        return witnessesAt(addresses).anyMatch(Witness::isPending);
+    }
+
+    private List<ClusterView> ownViews() {
+        return freshViews(witnesses.keySet()).filter(this::isOwn).toList();
+    }
+
+    private boolean isOwn(ClusterView view) {
+        return !Collections.disjoint(nodeIds, view.nodeIds());
+    }
+
+    private Stream<ClusterView> freshViews(Collection<NodeAddress> addresses) {
+        return witnessesAt(addresses)
                 .flatMap(witness -> witness.view().stream())
-                .filter(view -> settings.isFresh(view.askedNanos()))
-                .toList();
+                .filter(view ->
+                        settings.isFresh(view.askedNanos()) && !view.reports().isEmpty());
+    }
+
+    private Stream<Witness<ClusterView>> witnessesAt(Collection<NodeAddress> addresses) {
+        return addresses.stream().filter(witnesses::containsKey).map(witnesses::get);
     }
 
     private List<Master> masters() {
@@ -101,7 +134,7 @@ public final class ClusterWitnesses {
 
     private synchronized void hurry() {
         witnesses.values().forEach(Witness::hurry);
-        discover(freshViews());
+        discover();
     }
 
     private synchronized void closeCell(Cell cell) {
@@ -147,6 +180,10 @@ public final class ClusterWitnesses {
 
         @Override
         String disagreement() {
+            if (isAmbiguous) {
+                return "its addresses lead to more than one Redis Cluster (" + describe(cell)
+                        + "); list nodes of one cluster only";
+            }
             return "no majority of the cluster's nodes names a master for slot " + cell.slot() + " (" + describe(cell)
                     + "); if clients need other addresses (Docker, NAT), " + announceAdvice();
         }

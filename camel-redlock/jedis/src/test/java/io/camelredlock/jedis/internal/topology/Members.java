@@ -96,8 +96,12 @@ final class Members implements AutoCloseable, Metrics {
 
     /** Adds candidates, and returns the fencing token of the leader. */
     long compete(int candidates, JedisOptionsBuilder nodes) {
+        return compete(candidates, nodes, options());
+    }
+
+    long compete(int candidates, JedisOptionsBuilder nodes, RedlockOptionsBuilder options) {
         for (int i = 0; i < candidates; i++) {
-            LeaderElection election = awaitVotes(connect(nodes)).election("orders", new ElectionListener() {});
+            LeaderElection election = awaitVotes(connect(nodes, options)).election("orders", new ElectionListener() {});
             elections.add(election);
             election.start();
         }

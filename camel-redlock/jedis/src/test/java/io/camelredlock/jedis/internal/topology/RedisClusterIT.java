@@ -44,7 +44,9 @@ class RedisClusterIT {
 
     /** Each member discovers the cluster through another node. */
     private static long compete(RedisNodes nodes, Members members) {
-        nodes.forEach(seed -> members.compete(1, on("redis-cluster://localhost:" + seed.port())));
+        // After a fail-over both other cells must answer within half the drift, or a free lock waits (S-T4).
+        nodes.forEach(seed -> members.compete(
+                1, on("redis-cluster://localhost:" + seed.port()), options().driftFactor(0.15)));
         long term = members.awaitTermAfter(0);
         members.assertLasts(term, TTL.dividedBy(2));
         return term;

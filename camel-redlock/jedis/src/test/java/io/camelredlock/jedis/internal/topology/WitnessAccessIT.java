@@ -56,6 +56,7 @@ class WitnessAccessIT {
         return new Scenarios()
                 .add("traffic to Sentinels", () -> sentinelUsers(WitnessAccessIT::assertTraffic))
                 .add("traffic to a cluster", () -> clusterUser(WitnessAccessIT::assertTraffic))
+                .add("traffic to one address", this::trafficByAddress)
                 .add("mistakes", this::mistakes)
                 .add("rotation by address", () -> rotation(RedisNodes.builder().nodes(1), RedisNodes::all))
                 .add(
@@ -116,7 +117,7 @@ class WitnessAccessIT {
         }
     }
 
-    /** At the default ttl a lock costs one script per node, its release another, and neither asks a witness. */
+    /** At the default ttl a lock costs one round trip per node, its release another, and neither asks a witness. */
     private static void assertTraffic(RedisNodes nodes, JedisOptionsBuilder options) throws InterruptedException {
         RedisNode master = nodes.get(0);
         RedisNode witness = nodes.replication().witnesses().get(0);
@@ -136,18 +137,37 @@ class WitnessAccessIT {
             long before = patiently().until(questions::getAsLong, count -> count >= settled);
             long start = System.nanoTime();
 
-            // A late reply on a busy machine makes the engine check a clock again, so repeat until a series is
-            // undisturbed.
-            patiently().untilAsserted(() -> {
-                long scripts = master.calls("evalsha");
-                for (int i = 0; i < 10; i++) {
-                    acquire(engine, "lock-" + i).release();
-                }
-                assertThat(master.calls("evalsha") - scripts).isEqualTo(20);
-            });
+            assertOneRoundTripEach(engine, master);
             long asked = patiently().until(() -> questions.getAsLong() - before, count -> count >= 4);
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(asked));
         }
+    }
+
+    private void trafficByAddress() {
+        try (RedisNodes nodes = RedisNodes.builder()
+                        .nodes(1)
+                        .arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru")
+                        .start();
+                Members members = new Members()) {
+            assertOneRoundTripEach(awaitVotes(members.connect(on(nodes.addresses()))), nodes.get(0));
+        }
+    }
+
+    /**
+     * The server reads from a socket at least once per round trip. One more per lock would make 30 reads. Replicas, witnesses and
+     * periodic checks add a few, so this repeats until a series is undisturbed.
+     */
+    private static void assertOneRoundTripEach(Redlock engine, RedisNode master) {
+        patiently().untilAsserted(() -> {
+            long scripts = master.calls("evalsha");
+            long reads = Long.parseLong(master.info("total_reads_processed"));
+            for (int i = 0; i < 10; i++) {
+                acquire(engine, "lock-" + i).release();
+            }
+            assertThat(Long.parseLong(master.info("total_reads_processed")) - reads)
+                    .isBetween(20L, 29L);
+            assertThat(master.calls("evalsha") - scripts).isEqualTo(20);
+        });
     }
 
     private void mistakes() {
