@@ -48,12 +48,13 @@ class GivenNodesIT {
 
     @Test
     void nodesWithSomebodysDataAreRefusedAndLeftAlone() {
-        running.get(1).command("SET", "key", "somebody's");
+        running.get(1).command("MSET", "key", "somebody's", "moved", "to another database");
+        running.get(1).command("MOVE", "moved", "3");
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> RedisNodes.start(2))
                 .withMessageContaining(running.get(1).address())
-                .withMessageContaining("1 key");
+                .withMessageContaining("2 key");
         assertThat(running.get(1).get("key")).contains("somebody's");
     }
 

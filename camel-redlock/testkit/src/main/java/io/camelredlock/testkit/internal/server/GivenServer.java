@@ -2,13 +2,16 @@
 package io.camelredlock.testkit.internal.server;
 
 import io.camelredlock.testkit.NotPossibleHereException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
 
 /** A server that somebody else started; the kit cannot harm its process. */
 public final class GivenServer implements Server {
+
+    private static final Pattern KEYS = Pattern.compile(":keys=(\\d+)");
 
     private final String host;
     private final int port;
@@ -36,12 +39,11 @@ public final class GivenServer implements Server {
                     settings.size() + " nodes are needed, but redis.nodes names only " + addresses.size());
         }
         if (settings.stream().anyMatch(one -> !one.arguments().isEmpty())) {
-            throw Unavailable.because("given nodes cannot be started with arguments of the test's own");
+            throw Unavailable.because("given nodes cannot be started with custom arguments");
         }
-        List<GivenServer> servers = new ArrayList<>();
-        for (int i = 0; i < settings.size(); i++) {
-            servers.add(new GivenServer(addresses.get(i), settings.get(i).password()));
-        }
+        List<GivenServer> servers = IntStream.range(0, settings.size())
+                .mapToObj(i -> new GivenServer(addresses.get(i), settings.get(i).password()))
+                .toList();
         servers.forEach(GivenServer::requireEmpty);
         return servers;
     }
@@ -58,7 +60,7 @@ public final class GivenServer implements Server {
 
     @Override
     public long pid() {
-        throw cannot("tell its process id");
+        throw cannot("report its process id");
     }
 
     @Override
@@ -103,10 +105,13 @@ public final class GivenServer implements Server {
         }
     }
 
-    /** The kit flushes its nodes, so it refuses any that hold data. */
+    /** The kit flushes its nodes, so it refuses any that hold data in any database. */
     private void requireEmpty() {
         try (Jedis jedis = ControlClient.connect(this, password)) {
-            long keys = jedis.dbSize();
+            long keys = KEYS.matcher(jedis.info("keyspace"))
+                    .results()
+                    .mapToLong(database -> Long.parseLong(database.group(1)))
+                    .sum();
             if (keys > 0) {
                 throw new IllegalStateException("node " + host + ":" + port + " has " + keys
                         + " key(s); the test kit empties its nodes, so empty it yourself if it is the right one");
