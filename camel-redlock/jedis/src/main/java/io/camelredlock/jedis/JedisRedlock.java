@@ -41,11 +41,12 @@ public final class JedisRedlock {
     public static Redlock connect(
             JedisOptions nodes, RedlockOptions options, ThreadFactory threads, Executor callbacks, Metrics metrics) {
         Environment environment = Environment.system(threads, callbacks).withMetrics(metrics);
-        Executor loops = loop -> threads.newThread(loop).start();
-        return assemble(nodes, options, loops, environment);
+        return assemble(nodes, options, threads, environment);
     }
 
-    static Redlock assemble(JedisOptions nodes, RedlockOptions options, Executor loops, Environment given) {
+    private static Redlock assemble(
+            JedisOptions nodes, RedlockOptions options, ThreadFactory threads, Environment given) {
+        Executor loops = loop -> threads.newThread(loop).start();
         CheckpointNotice notice = new CheckpointNotice(given.whenClosed());
         Environment environment = given.withWhenClosed(notice);
         Redlock engine =
@@ -72,7 +73,6 @@ public final class JedisRedlock {
     /** Creates an engine with its own daemon threads, for use without a container. */
     public static Redlock connect(JedisOptions nodes, RedlockOptions options) {
         StandaloneThreads threads = new StandaloneThreads();
-        Executor loops = loop -> threads.newThread(loop).start();
-        return assemble(nodes, options, loops, threads.environment());
+        return assemble(nodes, options, threads, threads.environment());
     }
 }

@@ -3,7 +3,6 @@ package io.camelredlock.testkit;
 
 import io.camelredlock.testkit.internal.proxy.ProxyFaults;
 import io.camelredlock.testkit.internal.proxy.ProxyLoop;
-import io.camelredlock.testkit.internal.proxy.ProxyTraffic;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
@@ -16,13 +15,12 @@ import java.time.Duration;
 public final class FaultProxy implements AutoCloseable {
 
     private final ProxyFaults faults;
-    private final ProxyTraffic traffic;
+
     private final ProxyLoop loop;
 
     private FaultProxy(ProxyLoop loop) {
         this.loop = loop;
         this.faults = loop.faults();
-        this.traffic = loop.traffic();
     }
 
     /** Starts a proxy in front of this address. Nothing need listen there yet. */
@@ -114,22 +112,22 @@ public final class FaultProxy implements AutoCloseable {
 
     /** How many connections were accepted so far. */
     public long connections() {
-        return traffic.connections().get();
+        return loop.traffic().connections().get();
     }
 
     /** How many connections are open. */
     public int openConnections() {
-        return traffic.open().intValue();
+        return loop.traffic().open().intValue();
     }
 
     /** Returns the number of bytes read from clients. The proxy reads none while requests are cut. */
     public long requestBytes() {
-        return traffic.requestBytes().get();
+        return loop.traffic().requestBytes().get();
     }
 
     /** Returns the number of bytes read from the node. The proxy reads none while replies are cut. */
     public long replyBytes() {
-        return traffic.replyBytes().get();
+        return loop.traffic().replyBytes().get();
     }
 
     /** Breaks all connections and gives the port back. */

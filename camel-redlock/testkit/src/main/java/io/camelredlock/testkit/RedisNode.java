@@ -3,7 +3,6 @@ package io.camelredlock.testkit;
 
 import io.camelredlock.testkit.internal.server.ControlClient;
 import io.camelredlock.testkit.internal.server.Server;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -176,17 +175,18 @@ public final class RedisNode {
 
     /** How often the node has executed a command, such as {@code "set"}, since its start; inside scripts too. */
     public long calls(String command) {
-        String entry = "cmdstat_" + command.toLowerCase(Locale.ROOT) + ":calls=";
-        return Arrays.stream(ask(jedis -> jedis.info("commandstats")).split("\r\n"))
-                .filter(line -> line.startsWith(entry))
-                .mapToLong(line -> Long.parseLong(line.substring(entry.length(), line.indexOf(','))))
-                .sum();
+        String statistics =
+                field(ask(jedis -> jedis.info("commandstats")), "cmdstat_" + command.toLowerCase(Locale.ROOT));
+        return statistics.isEmpty() ? 0 : Long.parseLong(statistics.split("[=,]", -1)[1]);
     }
 
     /** Returns a field of INFO, such as {@code "role"}, or an empty text if the node does not report it. */
     public String info(String field) {
-        return ask(Jedis::info)
-                .lines()
+        return field(ask(Jedis::info), field);
+    }
+
+    private static String field(String info, String field) {
+        return info.lines()
                 .filter(line -> line.startsWith(field + ":"))
                 .map(line -> line.substring(field.length() + 1))
                 .findAny()

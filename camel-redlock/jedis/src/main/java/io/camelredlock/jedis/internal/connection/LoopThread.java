@@ -19,14 +19,14 @@ public final class LoopThread {
     private final Consumer<Throwable> whenRefused;
     private final AtomicReference<@Nullable CountDownLatch> running = new AtomicReference<>();
 
-    /** {@code whenRefused} is told why the thread could not be started. */
+    /** {@code whenRefused} receives the reason why the thread could not be started. */
     public LoopThread(Executor threads, Runnable loop, Consumer<Throwable> whenRefused) {
         this.threads = threads;
         this.loop = loop;
         this.whenRefused = whenRefused;
     }
 
-    /** Starts the thread unless it is there. */
+    /** Starts the thread unless it is running. */
     public void start() {
         if (running.get() != null) {
             return;
@@ -43,7 +43,7 @@ public final class LoopThread {
         }
     }
 
-    /** Waits until the thread has ended; false if the time is over before. */
+    /** Waits until the thread has ended; returns false after the timeout. */
     public boolean awaitEnd(long nanos) throws InterruptedException {
         CountDownLatch end = running.get();
         return end == null || end.await(nanos, TimeUnit.NANOSECONDS);

@@ -2,9 +2,10 @@
 package io.camelredlock.jedis.internal.connection;
 
 import io.camelredlock.core.Answer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Records which server each node of an engine reached. A server with two addresses votes only for the node that is listed first
@@ -14,19 +15,15 @@ public final class ServerIdentities {
 
     private final List<String> names;
     private final boolean mayShare;
-    private final AtomicReferenceArray<String> runIds;
-    private final AtomicReferenceArray<Optional<Answer>> refusals;
+    private final List<String> runIds;
+    private final List<Optional<Answer>> refusals;
 
     /** {@code mayShare}: there are two nodes, each alone in its list, so one server may vote for both. */
     public ServerIdentities(List<String> names, boolean mayShare) {
         this.mayShare = mayShare;
         this.names = List.copyOf(names);
-        this.runIds = new AtomicReferenceArray<>(names.size());
-        this.refusals = new AtomicReferenceArray<>(names.size());
-        for (int index = 0; index < names.size(); index++) {
-            runIds.set(index, "");
-            refusals.set(index, Optional.empty());
-        }
+        this.runIds = new CopyOnWriteArrayList<>(Collections.nCopies(names.size(), ""));
+        this.refusals = new CopyOnWriteArrayList<>(Collections.nCopies(names.size(), Optional.empty()));
     }
 
     /** Records the run id of a node's server; empty if the node is disconnected or the id is unknown. */
@@ -44,20 +41,14 @@ public final class ServerIdentities {
 
     /** Whether the two nodes may share a server and are not known to have different ones. */
     public boolean mayBeShared() {
-        return mayShare
-                && (runIds.get(0).isEmpty()
-                        || runIds.get(1).isEmpty()
-                        || runIds.get(0).equals(runIds.get(1)));
+        return mayShare && (runIds.contains("") || runIds.get(0).equals(runIds.get(1)));
     }
 
     private Optional<Answer> refusal(int index) {
-        String runId = runIds.get(index);
-        for (int earlier = 0; earlier < index && !runId.isEmpty(); earlier++) {
-            if (runIds.get(earlier).equals(runId)) {
-                return Optional.of(Answer.ineligible("it is the same server as node " + names.get(earlier)
+        int first = runIds.indexOf(runIds.get(index));
+        return first == index || runIds.get(index).isEmpty()
+                ? Optional.empty()
+                : Optional.of(Answer.ineligible("it is the same server as node " + names.get(first)
                         + ", which is listed first; each server votes once"));
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -117,8 +117,7 @@ public final class AddressLocator implements MasterLocator {
                 return true;
             }
             long now = settings.now();
-            // Classic takeover never waits for an old server, so it gains nothing from giving up an unchecked
-            // connection.
+            // Classic takeover never waits for an old server, so it may keep an unchecked connection.
             boolean hasExpired =
                     now - checkedNanos >= validityNanos && settings.engine().takeover() != Takeover.CLASSIC;
             if (hasMoved || hasExpired) {

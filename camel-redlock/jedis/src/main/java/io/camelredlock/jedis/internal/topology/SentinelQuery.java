@@ -37,8 +37,7 @@ final class SentinelQuery implements Witness.Query<SentinelView> {
     public void greet(NodeConnection connection) {
         JedisOptions options = settings.jedis();
         Credentials own = new Credentials(options.sentinelUsername(), options.sentinelPassword());
-        // Sentinels often have no password although the nodes do. One that needs another password refuses the next
-        // command.
+        // A refusal is harmless if the Sentinel has no password. Otherwise the next command fails.
         connection.authenticate(own.isEmpty() ? settings.credentials().fetch() : own);
         connection.send(RedisCommand.SENTINEL, "MYID");
         connection.send(RedisCommand.INFO, "server");

@@ -84,8 +84,8 @@ final class Witness<V> {
         } catch (RuntimeException failure) {
             disconnect();
             if (wasConnected) {
-                poller.hurry(); // Servers close idle connections and those with expired tokens; only a failed new one
-                // is trouble.
+                // Servers close idle connections and those with expired tokens, so report only a failed new one.
+                poller.hurry();
             } else if (!poller.isClosed()) {
                 trouble.failing(Cause.of(failure), settings.now());
             }

@@ -42,7 +42,7 @@ public interface ElectionContract extends Contract {
         Fixture.outcome(stopped);
         Fixture.await().until(follower.election()::isLeader);
         assertThat(follower.election().fencingToken().orElseThrow()).isGreaterThan(first);
-        assertThat(leader.told()).as("an own wish is no loss").containsExactly("gained");
+        assertThat(leader.told()).as("a voluntary stop is no loss").containsExactly("gained");
     }
 
     @Test
@@ -79,12 +79,10 @@ public interface ElectionContract extends Contract {
         one.election().disable(CompletableFuture.completedFuture("drained"));
 
         Fixture.await().until(other.election()::isLeader);
-        Fixture.await()
-                .until(() -> one.election()
-                        .leader()
-                        .equals(Optional.of(other.election().memberId())));
+        Optional<String> successor = Optional.of(other.election().memberId());
+        Fixture.await().until(one.election()::leader, successor::equals);
         assertThat(one.election().isDisabled()).isTrue();
-        Fixture.await().until(() -> one.told().size() > 1); // it is told on another thread
+        Fixture.await().until(() -> one.told().size() > 1); // the listener runs on another thread
         assertThat(one.told()).startsWith("gained", "lost RELEASED");
     }
 

@@ -62,12 +62,11 @@ public interface ExtendContract extends Contract {
         assertThat(lease.loss()).isEmpty();
         assertThat(lease.isValid()).isTrue();
 
-        Fixture.await()
-                .until(
-                        () -> { // until none is left: those deleted first may be healed meanwhile
-                            setting().destroy("orders");
-                            return !lease.isValid();
-                        });
+        // Repeats, because the engine may heal the first key before the last is deleted.
+        Fixture.await().until(() -> {
+            setting().destroy("orders");
+            return !lease.isValid();
+        });
         Fixture.await().until(() -> losses.get() == 1);
         assertThat(lease.loss().orElseThrow().reason()).isEqualTo(Loss.Reason.TAKEN_OVER);
         assertThatThrownBy(() -> lease.extend(Fixture.BRIEF)).isInstanceOf(LeaseLostException.class);

@@ -18,10 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,7 +31,7 @@ import org.awaitility.core.ConditionFactory;
 /** The nodes, engines and threads of one test of the contract. Used by the test's thread. */
 public class Fixture implements AutoCloseable {
 
-    /** How an engine is made. */
+    /** Creates an engine. */
     @FunctionalInterface
     public interface Connector {
         Redlock connect(String addresses, String keyPrefix, RedlockOptions options);
@@ -41,7 +41,7 @@ public class Fixture implements AutoCloseable {
 
     static final Duration TTL = Duration.ofSeconds(3);
 
-    /** For leases that are to run out. */
+    /** The ttl of leases that a test lets expire. */
     static final Duration BRIEF = Duration.ofMillis(1200);
 
     /** The timeout for expected events. It is generous because machines are busy. */
@@ -172,39 +172,31 @@ public class Fixture implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs it on another thread. */
+    /** Runs the work on another thread. */
     <T> Future<T> elsewhere(Callable<T> work) {
         return threads.submit(work);
     }
 
     /** Waits for the result of another thread. */
     public static <T> T outcome(Future<T> future) {
-        await().until(future::isDone);
-        return CompletableFuture.supplyAsync(() -> resultOf(future), Runnable::run)
-                .join();
-    }
-
-    private static <T> T resultOf(Future<T> done) {
         try {
-            return done.get();
+            return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } catch (Exception failed) {
-            throw new AssertionError("the other thread failed", failed);
+            throw new AssertionError("the other thread failed or did not finish", failed);
         }
     }
 
     /** Each node that answers keeps the lock for what is left of its ttl, no less and no more. */
     void assertKeptFor(Duration ttl, String resource, long sinceNanos) {
         for (RedisNode node : answering) {
-            await().untilAsserted(
-                            () -> { // the slowest node may not have executed the command yet
-                                long left = node.pttl(key(node, resource));
-                                long elapsed = (System.nanoTime() - sinceNanos) / 1_000_000;
-                                assertThat(left)
-                                        .as(
-                                                "ms that %s keeps %s, %d ms after it was asked to for %s",
-                                                node, resource, elapsed, ttl)
-                                        .isBetween(ttl.toMillis() - elapsed - 10, ttl.toMillis());
-                            });
+            // The slowest node may not have executed the command yet.
+            await().untilAsserted(() -> {
+                long left = node.pttl(key(node, resource));
+                long elapsed = (System.nanoTime() - sinceNanos) / 1_000_000;
+                assertThat(left)
+                        .as("PTTL of %s on %s after %d ms", resource, node, elapsed)
+                        .isBetween(ttl.toMillis() - elapsed - 10, ttl.toMillis());
+            });
         }
     }
 

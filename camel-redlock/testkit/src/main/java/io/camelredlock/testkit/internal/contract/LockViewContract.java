@@ -67,13 +67,13 @@ public interface LockViewContract extends Contract {
         lock.lock();
 
         Fixture.await().pollInSameThread().until(() -> {
-            setting().destroy("orders"); // again and again, as what is deleted first may be healed meanwhile
+            setting().destroy("orders"); // repeatedly, because the engine heals single keys
             return isLost(lock);
         });
 
         assertThatThrownBy(lock::unlock).isInstanceOf(LeaseLostException.class);
         assertThat(lock.tryLock(10, TimeUnit.SECONDS))
-                .as("a new one, when nobody can hold by the keys that vanished")
+                .as("a new lease after the takeover wait")
                 .isTrue();
     }
 

@@ -26,11 +26,10 @@ public interface ThreadsContract extends Contract {
     @Test
     @EnabledForJreRange(min = JRE.JAVA_21, disabledReason = "needs virtual threads")
     default void l07_anyVirtualThreadMayExtendAndRelease() throws ReflectiveOperationException {
-        passAround(
-                (ExecutorService) // not there when this is compiled for Java 17
-                        Executors.class
-                                .getMethod("newVirtualThreadPerTaskExecutor")
-                                .invoke(null));
+        // Java 17 lacks this method.
+        Object threads =
+                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+        passAround((ExecutorService) threads);
     }
 
     private void passAround(ExecutorService threads) {

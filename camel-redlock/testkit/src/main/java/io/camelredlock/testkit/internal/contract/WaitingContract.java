@@ -2,6 +2,7 @@
 package io.camelredlock.testkit.internal.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
@@ -29,25 +30,24 @@ public interface WaitingContract extends Contract {
         return redlock.request("orders").timeout(Fixture.PATIENCE);
     }
 
+    private Lease holder() {
+        return setting().engine(WaitingContract::sleepy).tryAcquire("orders").orElseThrow();
+    }
+
     private void awaitAttemptOf(CompletableFuture<?> waiter) {
         Fixture.await().until(() -> waiter.isDone() || isWatched());
         assertThat(waiter).isNotDone();
     }
 
     private boolean isWatched() {
-        long watching = setting().answering().stream()
-                .filter(node -> node.ask(jedis -> jedis.pubsubNumSub(setting().key(node, "orders"))).values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum()
-                        > 0)
-                .count();
-        return watching == setting().answering().size();
+        return setting().answering().stream()
+                .allMatch(node -> node.ask(jedis -> jedis.pubsubChannels())
+                        .contains(setting().key(node, "orders")));
     }
 
     @Test
     default void aReleaseWakesAWaiterOfAnotherEngine() {
-        Lease holder =
-                setting().engine(WaitingContract::sleepy).tryAcquire("orders").orElseThrow();
+        Lease holder = holder();
         Redlock other = setting().engine(WaitingContract::sleepy);
         CompletableFuture<Optional<Lease>> waiter = other.acquireAsync(patient(other));
         awaitAttemptOf(waiter);
@@ -59,8 +59,7 @@ public interface WaitingContract extends Contract {
 
     @Test
     default void waitersOfOneEngineAreServedInTheirOrder() {
-        Lease holder =
-                setting().engine(WaitingContract::sleepy).tryAcquire("orders").orElseThrow();
+        Lease holder = holder();
         Redlock other = setting().engine(WaitingContract::sleepy);
         List<Integer> served = new CopyOnWriteArrayList<>();
         List<CompletableFuture<?>> waiters = new ArrayList<>();
@@ -107,8 +106,7 @@ public interface WaitingContract extends Contract {
 
     @Test
     default void aWaiterThatIsInterruptedLeavesNoKey() {
-        Lease holder =
-                setting().engine(WaitingContract::sleepy).tryAcquire("orders").orElseThrow();
+        Lease holder = holder();
         Redlock other = setting().engine(WaitingContract::sleepy);
 
         assertThat(interrupted(() -> other.acquire(patient(other)))).isInstanceOf(InterruptedException.class);
@@ -128,11 +126,7 @@ public interface WaitingContract extends Contract {
         CompletableFuture<Thread> waiter = new CompletableFuture<>();
         Future<Throwable> thrown = setting().elsewhere(() -> {
             waiter.complete(Thread.currentThread());
-            try {
-                return new AssertionError("not interrupted but " + call.call());
-            } catch (InterruptedException expected) {
-                return expected;
-            }
+            return catchThrowable(call::call);
         });
         Thread thread = Fixture.outcome(waiter);
         Fixture.await().until(() -> thread.getState() == Thread.State.WAITING);
@@ -146,7 +140,7 @@ public interface WaitingContract extends Contract {
         for (int i = 0; i < 50; i++) {
             CompletableFuture<Optional<Lease>> cancelled = redlock.acquireAsync(patient(redlock));
             if (i % 2 == 0) {
-                Thread.yield(); // so that some have got it already
+                Thread.yield(); // lets some acquisitions finish first
             }
             if (!cancelled.cancel(true)) {
                 cancelled.join().orElseThrow().release();

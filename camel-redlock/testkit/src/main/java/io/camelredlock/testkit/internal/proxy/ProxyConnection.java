@@ -43,10 +43,14 @@ final class ProxyConnection {
     }
 
     /** Reads from the side whose key was selected. */
-    void read(SelectionKey key, long nowNanos) throws IOException {
+    void read(SelectionKey key, long nowNanos) {
         ProxyFlow flow = key == clientKey ? requests : replies;
-        if (key.isReadable() && flow.wantsToRead()) {
-            flow.read(nowNanos);
+        try {
+            if (key.isReadable() && flow.wantsToRead()) {
+                flow.read(nowNanos);
+            }
+        } catch (IOException broken) {
+            close(true);
         }
     }
 

@@ -28,7 +28,7 @@ final class ProxyFlow {
     private final Queue<Piece> waiting = new ArrayDeque<>();
     private String header = "";
     private int waitingBytes;
-    private long lastDueNanos = System.nanoTime();
+
     private boolean readToEnd;
     private boolean finished;
     private boolean blocked;
@@ -73,7 +73,7 @@ final class ProxyFlow {
             throw new IOException("injected reset");
         }
         if (!faults.loses(direction)) {
-            enqueue(new Piece(buffer.flip(), due(nowNanos), false));
+            enqueue(buffer.flip(), nowNanos);
         }
     }
 
@@ -81,7 +81,7 @@ final class ProxyFlow {
     void end(long nowNanos) {
         if (!readToEnd) {
             readToEnd = true;
-            enqueue(new Piece(ByteBuffer.allocate(0), due(nowNanos), true));
+            enqueue(ByteBuffer.allocate(0), nowNanos);
         }
     }
 
@@ -102,7 +102,7 @@ final class ProxyFlow {
     }
 
     private boolean pass(Piece piece) throws IOException {
-        if (piece.end) {
+        if (piece.bytes.capacity() == 0) {
             to.shutdownOutput();
             finished = true;
             return true;
@@ -111,17 +111,11 @@ final class ProxyFlow {
         return !piece.bytes.hasRemaining();
     }
 
-    private void enqueue(Piece piece) {
-        waitingBytes += piece.bytes.remaining();
-        waiting.add(piece);
+    private void enqueue(ByteBuffer piece, long nowNanos) {
+        waitingBytes += piece.remaining();
+        waiting.add(new Piece(piece, nowNanos + faults.delayNanos(direction)));
     }
 
-    /** A delay that was just shortened does not let later bytes overtake earlier ones. */
-    private long due(long nowNanos) {
-        long due = nowNanos + faults.delayNanos(direction);
-        lastDueNanos = due - lastDueNanos > 0 ? due : lastDueNanos;
-        return lastDueNanos;
-    }
-
-    private record Piece(ByteBuffer bytes, long dueNanos, boolean end) {}
+    /** An empty buffer stands for the end of the stream. */
+    private record Piece(ByteBuffer bytes, long dueNanos) {}
 }

@@ -114,14 +114,14 @@ public final class ProxyLoop implements Runnable {
 
     @Override
     public void run() {
-        try {
+        try (selector) {
             while (!closing) {
                 round();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(this + " broke down", e);
         } finally {
-            closeSelector();
+            orders.forEach(Order::refuse);
         }
     }
 
@@ -130,7 +130,7 @@ public final class ProxyLoop implements Runnable {
         listener.close();
     }
 
-    /** Listens again on the same port, if it does not. */
+    /** Undoes {@link #refuse}. */
     public void listen() throws IOException {
         if (!listener.isOpen()) {
             listener = listen(selector, port);
@@ -160,7 +160,8 @@ public final class ProxyLoop implements Runnable {
             LockSupport.parkNanos(waitNanos); // a selector would sleep too long
             selector.selectNow(this::ready); // releases the channels that a task closed
         }
-        forgetClosed();
+        connections.removeIf(connection -> !connection.isOpen());
+        traffic.open().set(connections.size());
         carriedOut.forEach(order -> order.done.complete(null));
     }
 
@@ -177,37 +178,27 @@ public final class ProxyLoop implements Runnable {
         return carriedOut;
     }
 
-    private void forgetClosed() {
-        connections.removeIf(connection -> !connection.isOpen());
-        traffic.open().set(connections.size());
-    }
-
     private long advance() {
         long wait = Long.MAX_VALUE;
         for (ProxyConnection connection : connections) {
-            wait = Math.min(wait, advance(connection));
+            try {
+                wait = connection.isOpen() ? Math.min(wait, connection.advance(System.nanoTime())) : wait;
+            } catch (IOException broken) {
+                connection.close(true); // pass the failure on to the other side
+            }
         }
         return wait;
-    }
-
-    private long advance(ProxyConnection connection) {
-        try {
-            return connection.isOpen() ? connection.advance(System.nanoTime()) : Long.MAX_VALUE;
-        } catch (IOException broken) {
-            connection.close(true); // pass the failure on to the other side
-            return Long.MAX_VALUE;
-        }
     }
 
     private void ready(SelectionKey key) {
         try {
             if (key.attachment() instanceof ProxyConnection connection) {
-                read(connection, key);
+                connection.read(key, System.nanoTime());
             } else {
                 accept();
             }
         } catch (IOException | CancelledKeyException closedMeanwhile) {
-            // by an order of this round
+            // A task of this round closed the channel.
         }
     }
 
@@ -219,31 +210,12 @@ public final class ProxyLoop implements Runnable {
         }
     }
 
-    private void closeSelector() {
-        try (selector) {
-            closing = true;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        for (Order order = orders.poll(); order != null; order = orders.poll()) {
-            order.refuse(); // it was queued after the close
-        }
-    }
-
-    private static void read(ProxyConnection connection, SelectionKey key) {
-        try {
-            connection.read(key, System.nanoTime());
-        } catch (IOException broken) {
-            connection.close(true);
-        }
-    }
-
     private static ServerSocketChannel listenAnywhere(Selector selector) throws IOException {
         while (true) {
             try {
                 return listen(selector, Ports.free());
             } catch (BindException takenMeanwhile) {
-                // by another JVM; the next port then
+                // Another JVM took the port; try the next.
             }
         }
     }

@@ -52,11 +52,12 @@ public final class ClusterShards extends Shards {
             RedisNode server = servers().get(i);
             server.command("CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
             for (int j = 0; j < i; j++) {
+                int port = servers().get(j).port();
                 server.command(
                         "CLUSTER",
                         "MEET",
                         server.host(),
-                        "" + servers().get(j).port(),
+                        "" + port,
                         "" + bus.get(j).port());
             }
         }
@@ -99,8 +100,7 @@ public final class ClusterShards extends Shards {
 
     @Override
     public void isolate(RedisNode master) {
-        // In production the old master outlives the promotion only sometimes, and briefly. A long timeout makes it
-        // certain.
+        // A long timeout ensures that the old master outlives the promotion, which is rare in production.
         master.command("CONFIG", "SET", "cluster-node-timeout", "3600000");
         changeBus(master, ProxyFaults::reject);
         super.isolate(master);

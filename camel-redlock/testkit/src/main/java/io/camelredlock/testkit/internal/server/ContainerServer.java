@@ -2,17 +2,14 @@
 package io.camelredlock.testkit.internal.server;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.testcontainers.DockerClientFactory;
 
 /** A redis-server in a container. Not thread-safe. */
 public final class ContainerServer implements Server {
 
-    private static final String HOST = "127.0.0.1";
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int TRIES = 5;
 
     private final String image;
@@ -35,11 +32,6 @@ public final class ContainerServer implements Server {
     }
 
     @Override
-    public String host() {
-        return HOST;
-    }
-
-    @Override
     public int port() {
         return port;
     }
@@ -48,7 +40,7 @@ public final class ContainerServer implements Server {
     public long pid() {
         Long pid = container.state().getPidLong();
         if (pid == null || pid == 0) {
-            throw new IllegalStateException("the container of node " + HOST + ":" + port + " does not run");
+            throw new IllegalStateException("the container of node " + host() + ":" + port + " does not run");
         }
         return pid;
     }
@@ -72,7 +64,7 @@ public final class ContainerServer implements Server {
     public void kill() {
         if (isRunning()) {
             container.kill();
-            await("die", () -> !isRunning());
+            await("exits", () -> !isRunning());
         }
     }
 
@@ -86,7 +78,7 @@ public final class ContainerServer implements Server {
 
     @Override
     public void restartEmpty() {
-        container.stop(); // and removed, with all that it had written
+        container.stop(); // also removes its files
         container = launch();
         awaitStart(0);
         failUnlessRunning();
@@ -115,13 +107,13 @@ public final class ContainerServer implements Server {
     }
 
     private RedisContainer launch() {
-        RedisContainer launched = new RedisContainer(image, HOST, port, settings);
+        RedisContainer launched = new RedisContainer(image, host(), port, settings);
         launched.start();
         return launched;
     }
 
     private void awaitStart(int startsBefore) {
-        await("start", () -> container.starts() > startsBefore || !isRunning());
+        await("starts", () -> container.starts() > startsBefore || !isRunning());
     }
 
     private void failUnlessRunning() {
@@ -131,13 +123,12 @@ public final class ContainerServer implements Server {
         }
     }
 
-    private void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("the container of node " + HOST + ":" + port + " does not " + what);
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+    private void await(String what, Callable<Boolean> condition) {
+        Awaitility.await("the container on port " + port + " " + what)
+                .atMost(30, TimeUnit.SECONDS)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollInterval(5, TimeUnit.MILLISECONDS)
+                .until(condition);
     }
 }

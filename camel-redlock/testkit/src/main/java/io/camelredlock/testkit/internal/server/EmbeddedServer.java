@@ -14,7 +14,6 @@ import java.util.concurrent.locks.LockSupport;
 /** A redis-server process of this machine. Not thread-safe. */
 public final class EmbeddedServer implements Server {
 
-    private static final String HOST = "127.0.0.1";
     private static final String READY = "Ready to accept connections";
     private static final String SENTINEL_READY = "+monitor master";
     private static final long START_SECONDS = 30;
@@ -22,31 +21,21 @@ public final class EmbeddedServer implements Server {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final Path binary;
-    private final boolean debugCommands;
+    private final Path binary = RedisBinary.path();
+    private final boolean debugCommands = !RedisBinary.isVersion6();
     private final Path folder = ProcessGuard.instance().newFolder("redis");
     private final Path log = folder.resolve("server.log");
     private final ServerSettings settings;
     private int port = Ports.free();
     private Process process;
 
-    private EmbeddedServer(Path binary, boolean debugCommands, ServerSettings settings) {
-        this.binary = binary;
-        this.debugCommands = debugCommands;
+    private EmbeddedServer(ServerSettings settings) {
         this.settings = settings;
         this.process = launch();
     }
 
     public static List<EmbeddedServer> startAll(List<ServerSettings> settings) {
-        Path binary = RedisBinary.path();
-        boolean debugCommands = !RedisBinary.isVersion6();
-        return Server.startAll(
-                settings, one -> new EmbeddedServer(binary, debugCommands, one), EmbeddedServer::awaitFirstStart);
-    }
-
-    @Override
-    public String host() {
-        return HOST;
+        return Server.startAll(settings, EmbeddedServer::new, EmbeddedServer::awaitFirstStart);
     }
 
     @Override
@@ -123,7 +112,7 @@ public final class EmbeddedServer implements Server {
 
     private Process launch() {
         List<String> command = new ArrayList<>(List.of(binary.toString(), "--port", Integer.toString(port)));
-        command.addAll(List.of("--bind", HOST, "--dir", data().toString()));
+        command.addAll(List.of("--bind", host(), "--dir", data().toString()));
         if (debugCommands) {
             command.addAll(List.of("--enable-debug-command", "local"));
         }
@@ -141,8 +130,7 @@ public final class EmbeddedServer implements Server {
             return ProcessGuard.instance()
                     .start(new ProcessBuilder(command)
                             .redirectErrorStream(true)
-                            .redirectInput(ProcessBuilder.Redirect.from(
-                                    Path.of("/dev/null").toFile()))
+                            .redirectInput(Path.of("/dev/null").toFile())
                             .redirectOutput(log.toFile()));
         } catch (IOException e) {
             throw new UncheckedIOException("could not start " + binary, e);

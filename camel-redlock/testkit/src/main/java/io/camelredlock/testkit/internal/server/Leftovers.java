@@ -45,10 +45,8 @@ final class Leftovers {
                 TempFolder.delete(folder);
                 Files.deleteIfExists(lockFile);
             }
-        } catch (NoSuchFileException beingCleared) {
-            // its guard is at work at this moment
-        } catch (OverlappingFileLockException ours) {
-            // this JVM's own folder
+        } catch (NoSuchFileException | OverlappingFileLockException inUse) {
+            // Its guard is removing the folder, or it belongs to this JVM.
         }
     }
 

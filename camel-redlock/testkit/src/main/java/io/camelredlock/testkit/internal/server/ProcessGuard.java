@@ -12,13 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts processes that do not outlive this JVM, however it ends, SIGKILL included.
  *
  * <p>A small shell reads from a pipe that only this JVM holds. When the pipe closes the JVM is gone, and the shell kills every
- * process that left its id in this JVM's folder, then removes the folder. A process writes its id itself before it becomes the
- * program asked for, so there is no moment in which it runs unknown; if the folder is gone it does not become anything. Should the
+ * process that left its id in this JVM's folder, then removes the folder. Each process records its id before it executes its
+ * program, and exits if the folder is gone, so no program ever runs unrecorded. Should the
  * shell be killed as well, the next JVM finds the folder without an owner ({@link Leftovers}). A shutdown hook would not do: it
  * does not run on SIGKILL.
  */
@@ -36,6 +37,8 @@ public final class ProcessGuard {
             + "for file in \"$0.dead\"/*.pid; do { read -r pid || { sleep 1; read -r pid; }; } <\"$file\" && kill -9 \"$pid\"; done; "
             + "rm -rf \"$0.dead\" \"$0.lock\"";
 
+    private static @Nullable ProcessGuard instance;
+
     private final Path folder;
     private final FileLock owner;
     private final Process guard;
@@ -45,7 +48,9 @@ public final class ProcessGuard {
         Path running = Files.createDirectories(TempFolder.folder().resolve("running"));
         Leftovers.clear(running);
         folder = running.resolve(UUID.randomUUID().toString());
-        owner = lock(Leftovers.lockOf(folder)); // before the folder is there, so that nobody takes it for a leftover
+        // The lock comes first, so that no other JVM takes the folder for a leftover.
+        owner = FileChannel.open(Leftovers.lockOf(folder), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                .lock();
         Files.createDirectory(folder);
         guard = new ProcessBuilder("/bin/sh", "-c", GUARD, folder.toString())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -54,8 +59,13 @@ public final class ProcessGuard {
     }
 
     /** Returns this JVM's guard. It stays referenced, because collecting it would close the pipe. */
-    public static ProcessGuard instance() {
-        return Holder.INSTANCE;
+    public static synchronized ProcessGuard instance() {
+        try {
+            instance = instance == null ? new ProcessGuard() : instance;
+            return instance;
+        } catch (IOException e) {
+            throw new UncheckedIOException("child processes of this JVM cannot be guarded", e);
+        }
     }
 
     /** A new, empty folder that is removed at the end of this JVM at the latest. */
@@ -76,38 +86,8 @@ public final class ProcessGuard {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", BECOME, file.toString()));
         command.addAll(builder.command());
         Process process = builder.command(command).start();
-        // at once, before the system gives the id to somebody else
-        var unused = process.onExit().thenRun(() -> forget(file));
+        // Forget the id before the system reuses it.
+        var unused = process.onExit().thenRun(() -> file.toFile().delete());
         return process;
-    }
-
-    private static void forget(Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static FileLock lock(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = channel.tryLock();
-        if (lock == null) {
-            throw new IOException(file + " is locked by another process");
-        }
-        return lock;
-    }
-
-    private static final class Holder {
-
-        private static final ProcessGuard INSTANCE = create();
-
-        private static ProcessGuard create() {
-            try {
-                return new ProcessGuard();
-            } catch (IOException e) {
-                throw new UncheckedIOException("child processes of this JVM cannot be guarded", e);
-            }
-        }
     }
 }

@@ -23,7 +23,9 @@ public interface Server extends AutoCloseable {
         }
     }
 
-    String host();
+    default String host() {
+        return "127.0.0.1";
+    }
 
     int port();
 

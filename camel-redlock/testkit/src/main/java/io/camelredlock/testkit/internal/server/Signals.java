@@ -38,10 +38,11 @@ public final class Signals {
                     .start();
             String complaint = new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
             if (kill.waitFor() != 0) {
-                throw new IllegalStateException("no SIG" + signal + " to process " + pid + ": " + complaint);
+                throw new IllegalStateException(
+                        "could not send SIG" + signal + " to process " + pid + ": " + complaint);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("no SIG" + signal + " to process " + pid, e);
+            throw new UncheckedIOException("could not send SIG" + signal + " to process " + pid, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new InterruptedIOException("interrupted while signalling process " + pid));

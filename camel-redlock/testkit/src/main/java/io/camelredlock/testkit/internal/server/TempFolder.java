@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit.internal.server;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** The kit's temporary folder, which all JVMs of one user share. */
 public final class TempFolder {
@@ -35,33 +33,12 @@ public final class TempFolder {
 
     /** Removes a folder recursively and ignores files that vanish meanwhile. */
     public static void delete(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
-        }
+        File[] entries = Files.isSymbolicLink(folder) ? null : folder.toFile().listFiles();
+        Stream.ofNullable(entries).flatMap(Stream::of).forEach(entry -> delete(entry.toPath()));
         try {
-            Files.walkFileTree(folder, new Deletion());
+            Files.deleteIfExists(folder);
         } catch (IOException e) {
             throw new UncheckedIOException("could not remove " + folder, e);
-        }
-    }
-
-    private static final class Deletion extends SimpleFileVisitor<Path> {
-
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            Files.deleteIfExists(file);
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult visitFileFailed(Path file, IOException gone) {
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException e) throws IOException {
-            Files.deleteIfExists(folder);
-            return FileVisitResult.CONTINUE;
         }
     }
 }
