@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of a JVM that takes checkpoints, for JVMs that take none: {@code org.crac:crac} looks for it under this name. It
- * tells those who registered, as such a JVM does, and goes on at once.
+ * Simulates checkpoints on a JVM without CRaC; {@code org.crac:crac} finds this class by name. It notifies the registered
+ * resources and resumes at once.
  */
 public final class Core {
 

@@ -23,7 +23,7 @@ class ModelAgainstRedisIT {
     private static final int STEPS = Integer.getInteger("model.steps", 5_000);
     private static final long SEED = Long.getLong("model.seed", 20_261_130);
 
-    /** Before the real clock has moved so far that the times of two keys could meet. */
+    /** A run ends before the real clock can make the expiries of two keys coincide. */
     private static final int STEPS_PER_EPISODE = 500;
 
     @Test
@@ -46,6 +46,6 @@ class ModelAgainstRedisIT {
         }
         assertThat(granted).as("grants").isGreaterThan(STEPS / 50);
         assertThat(adopted).as("adoptions").isGreaterThan(STEPS / 100);
-        assertThat(vanished).as("answers that tell of what vanished").isGreaterThan(STEPS / 100);
+        assertThat(vanished).as("answers that report a vanished key").isGreaterThan(STEPS / 100);
     }
 }

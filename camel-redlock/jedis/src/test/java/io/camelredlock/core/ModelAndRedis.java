@@ -19,17 +19,17 @@ import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 
 /**
- * A model server and a real one to which the same is done. The clock of the real one cannot be moved, so whatever is kept there is
- * made older instead; the model's clock is ahead by that, and set to what the real one shows before each command.
+ * Applies the same steps to a model server and a real one. The real clock cannot move, so this class ages the stored keys
+ * instead. Before each command it sets the model's clock to the real time plus that offset.
  */
 final class ModelAndRedis implements AutoCloseable {
 
     private static final long LONGEST_MILLIS = 60_000;
 
-    /** A busy machine may stop a server between two looks at its clock; times that are not meant to be the same are seconds apart. */
+    /** A busy machine may pause a server between two clock readings. Times that should differ are seconds apart. */
     private static final long TOLERANCE_MILLIS = 1_000;
 
-    /** Moves the times in all keys of a resource back, and its counter as if that had been by the clock. */
+    /** Moves the timestamps and the clock-based counter of a resource back. */
     private static final String AGE = "local left = redis.call('PTTL', KEYS[1]) - ARGV[1] "
             + "if left > 0 then redis.call('PEXPIRE', KEYS[1], left) else redis.call('DEL', KEYS[1]) end "
             + "for name, unit in pairs({c = 1024, x = 1, v = 1}) do local old = redis.call('HGET', KEYS[2], name) "
@@ -64,7 +64,7 @@ final class ModelAndRedis implements AutoCloseable {
         });
     }
 
-    /** What both answer, which must be the same; the real one's answer. */
+    /** Asserts that both servers give the same answer, and returns the real one. */
     Answer ask(Command command, String where) {
         CompletableFuture<Answer> future = new CompletableFuture<>();
         node.submit(new Call(command, future::complete)).ifPresent(future::complete);
@@ -95,25 +95,26 @@ final class ModelAndRedis implements AutoCloseable {
         return real;
     }
 
-    /** Whether it is a matter of how busy the machine is which of several holders holds longest. */
+    /** Whether several holders expire so close together that the load decides their order. */
     private boolean isTie(Command command) {
         List<Long> left = command.resources().stream()
                 .flatMap(resource -> model.timeLeft(resource).stream())
                 .map(Duration::toMillis)
-                .map(millis ->
-                        command.verb() == Verb.ACQUIRE ? Math.min(millis, LONGEST_MILLIS) : millis) // as it cuts them
+                .map(millis -> command.verb() == Verb.ACQUIRE
+                        ? Math.min(millis, LONGEST_MILLIS)
+                        : millis) // the server caps them
                 .sorted()
                 .toList();
         int held = left.size();
         return held > 1 && left.get(held - 1) - left.get(held - 2) < TOLERANCE_MILLIS;
     }
 
-    /** A number as a client proposes it whose clock is off by so much. */
+    /** The fencing number that a client with this clock offset proposes. */
     long proposal(long offMillis) {
         return (nodeMillis() + offMillis) * 1024 + 7;
     }
 
-    /** Lets so much time pass; a negative one sets the clocks back. */
+    /** Advances the clocks. A negative time sets them back. */
     void age(long millis) {
         agedMillis += millis;
         for (Resource resource : List.of(Resource.lock("a"), Resource.lock("b"), Resource.leadership("a"))) {

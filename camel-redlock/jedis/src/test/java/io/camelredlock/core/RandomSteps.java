@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Random commands, and random things that happen to the keys: all times are multiples of ten seconds, but ttls, which end in five. */
+/** Random commands and faults. All times are multiples of ten seconds, except ttls, which end in five. */
 final class RandomSteps {
 
     private static final List<Resource> RESOURCES =
@@ -20,7 +20,7 @@ final class RandomSteps {
             .map(token -> new Token(new ModelStore.Own(token.value(), 0).name()))
             .toList();
 
-    /** More than anybody may hold. */
+    /** Longer than any lease. */
     private static final long CLOCK_STEP_MILLIS = 120_000;
 
     private static final Verb[] VERBS =
@@ -37,7 +37,7 @@ final class RandomSteps {
         this.random = random;
     }
 
-    /** Does one thing to both, and compares what they say. */
+    /** Applies one step to both servers and compares their answers. */
     void next(String where) {
         switch (random.nextInt(24)) {
             // The 10 ms keep a key that was cut to the longest ttl from expiring in the very millisecond of a command.
@@ -63,7 +63,7 @@ final class RandomSteps {
         return adopted;
     }
 
-    /** One acquires and hands over; two try to adopt, and the giver to go on. */
+    /** One client acquires and hands over. Two try to adopt, and the first tries to continue. */
     private void handOver(String where) {
         List<Resource> lease = resources();
         both.ask(command(Verb.ACQUIRE, lease, TOKENS.subList(0, 1)), where);
@@ -105,7 +105,7 @@ final class RandomSteps {
         return resources;
     }
 
-    /** One, but for the new one before the old ones where something is adopted, and all that were issued for a release. */
+    /** An adoption gets the new token and then the old ones, a release all issued tokens, and any other command one. */
     private List<Token> tokens(Verb verb) {
         List<Token> all = new ArrayList<>(TOKENS);
         Collections.shuffle(all, random);
@@ -118,7 +118,7 @@ final class RandomSteps {
         };
     }
 
-    /** Near the clock, or as far off as the node lets pass or cuts. */
+    /** A number near the clock, or near the limit at which the node caps it. */
     private long number() {
         return random.nextInt(5) == 0 ? 0 : both.proposal(random.nextInt(40_000) - 20_000L);
     }

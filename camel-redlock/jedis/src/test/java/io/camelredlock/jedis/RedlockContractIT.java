@@ -49,7 +49,7 @@ final class RedlockContractIT {
         return RedisNodes.builder().knownEmptyFor(OverJedis.PREFIX, "").failureTimeout(Duration.ofSeconds(8));
     }
 
-    /** The contract as kept over Jedis. */
+    /** Runs the contract with the Jedis engine. */
     abstract static class OverJedis extends RedlockContract {
 
         private static final String PREFIX = KEY_PREFIX;

@@ -36,7 +36,7 @@ class ContainerNodesIT {
     }
 
     @Test
-    void onlyARestartEmptyForgetsWhatWasWrittenToDisk() {
+    void onlyRestartEmptyDeletesTheFiles() {
         RedisNodes.Builder durable = RedisNodes.builder()
                 .backend(RedisBackend.CONTAINERS)
                 .nodes(1)
@@ -57,7 +57,7 @@ class ContainerNodesIT {
     }
 
     @Test
-    void aFailedStartTellsTheServersOwnReason() {
+    void aFailedStartQuotesTheServersLog() {
         RedisNodes.Builder wrong =
                 RedisNodes.builder().backend(RedisBackend.CONTAINERS).nodes(1).arguments("--no-such-option", "1");
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** Repeats its arguments, then what it hears; exits with the status it is told, and says good-bye if it is asked to end. */
+/** Echoes its arguments and its input, exits with a requested status, and prints a line on SIGTERM. */
 public final class EchoJvm {
 
     private EchoJvm() {}

@@ -120,7 +120,7 @@ class FaultProxyIT {
     }
 
     @Test
-    void aResetBeforeTheReplyHidesThatTheNodeDidAsTold() {
+    void aResetHidesThatTheCommandRan() {
         proxy.resetBeforeReply(1);
 
         assertThatThrownBy(() -> client.set("key", "value")).isInstanceOf(JedisConnectionException.class);
@@ -151,7 +151,7 @@ class FaultProxyIT {
     }
 
     @Test
-    void aHalfCloseEndsOneWayBehindWhatIsOnIt() throws Exception {
+    void aHalfCloseFollowsTheBytesInFlight() throws Exception {
         try (Socket socket = new Socket(proxy.host(), proxy.port())) {
             socket.setSoTimeout((int) SOON.toMillis());
             proxy.delay(Direction.REPLIES, Duration.ofMillis(50));

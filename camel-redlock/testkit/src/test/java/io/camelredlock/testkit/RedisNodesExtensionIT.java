@@ -48,7 +48,7 @@ class RedisNodesExtensionIT {
     }
 
     @Test
-    void whatIsNotPossibleHereIsReportedAsSkipped() {
+    void skipsImpossibleTests() {
         run(NotPossible.class)
                 .assertStatistics(tests -> tests.aborted(2).succeeded(0).failed(0));
         run(NotPossiblePerMethod.class)

@@ -28,7 +28,7 @@ class RedisNodesIT {
 
     @Test
     void fiveNodesStartInAMoment() {
-        RedisNodes.start(1).close(); // the program is at its place now
+        RedisNodes.start(1).close(); // the binary is now extracted
 
         long start = System.nanoTime();
         try (RedisNodes nodes = RedisNodes.start(5)) {
@@ -64,7 +64,7 @@ class RedisNodesIT {
 
         node.thaw();
 
-        assertThat(node.get("late")).as("what a client asked before it hung up").contains("value");
+        assertThat(node.get("late")).as("the command of a disconnected client").contains("value");
     }
 
     @Test
@@ -102,7 +102,7 @@ class RedisNodesIT {
     }
 
     @Test
-    void recoveryUndoesWhatATestDid(RedisNodes nodes) {
+    void recoveryUndoesAllFaults(RedisNodes nodes) {
         nodes.get(0).ask(jedis -> jedis.set("key", "value"));
         nodes.get(1).freeze();
         nodes.get(2).kill();
@@ -156,7 +156,7 @@ class RedisNodesIT {
     }
 
     @Test
-    void aFailedStartTellsTheServersOwnReason() {
+    void aFailedStartQuotesTheServersLog() {
         RedisNodes.Builder wrong = RedisNodes.builder().nodes(2).arguments("--no-such-option", "1");
 
         assertThatIllegalStateException().isThrownBy(wrong::start).withMessageContaining("no-such-option");

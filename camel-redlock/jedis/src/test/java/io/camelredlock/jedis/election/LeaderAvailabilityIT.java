@@ -74,7 +74,7 @@ final class LeaderAvailabilityIT {
         dead.get(0).restart();
         Engines.await().during(Duration.ofMillis(500)).until(() -> !other.isLeader());
         assertThat(untilLeading(other, dead.subList(1, 2), RedisNode::restart))
-                .as("these come back empty, so somebody may still lead by what they forgot")
+                .as("these restart empty, so a previous leader may still be active")
                 .isLessThan(longestHold().plus(oneRetry()));
     }
 
@@ -94,7 +94,7 @@ final class LeaderAvailabilityIT {
         return options.maxTtl().plus(options.drift());
     }
 
-    /** As the defaults have it; and some seconds for a busy machine, which is far less than a ttl. */
+    /** The default, plus a margin for a busy machine that is far less than a ttl. */
     private static Duration oneRetry() {
         RedlockOptions defaults = RedlockOptions.defaults();
         return defaults.retryDelay().plus(defaults.retryJitter()).plusSeconds(3);
@@ -133,8 +133,7 @@ final class LeaderAvailabilityIT {
     void killedConnectionsCostNeitherLeadershipNorConnections(RedisNodes nodes) {
         Candidate leader = new Candidate(engines.connected(nodes, Duration.ofSeconds(3)), "orders").leading();
         Candidate follower = new Candidate(engines.connected(nodes, Duration.ofSeconds(3)), "orders").following(leader);
-        long wanted = nodes.all().size()
-                * 4L; // the leader's, the follower's that asks and that listens, and the one that counts
+        long wanted = nodes.all().size() * 4L; // one of the leader, two of the follower, and the one that counts
         Engines.await().until(() -> Engines.clients(nodes.all()) == wanted);
 
         for (int kill = 0; kill < (Engines.LONG ? 30 : 8); kill++) {

@@ -107,7 +107,7 @@ final class LeaderSafetyIT {
         return engines.connected(links.addresses(), Engines.ttl(Duration.ofMillis(300)));
     }
 
-    /** 1 if the second leads at an instant at which the first does, too: between two looks that found it in the same term. */
+    /** Returns 1 if the second member leads between two readings that show the first in the same term. */
     private static int bothLead(Candidate first, Candidate second) {
         OptionalLong before = first.election().fencingToken();
         boolean meanwhile = second.isLeader();
@@ -201,7 +201,7 @@ final class LeaderSafetyIT {
         }
     }
 
-    /** Two copies missing between two looks that found the same term. */
+    /** Detects two missing copies between two readings of the same term. */
     private static boolean isLeaderWithoutKeys(Candidate leader, RedisNodes nodes) {
         OptionalLong before = leader.election().fencingToken();
         long copies = nodes.stream().filter(LeaderSafetyIT::isHeld).count();

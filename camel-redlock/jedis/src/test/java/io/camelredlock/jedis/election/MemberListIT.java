@@ -62,7 +62,7 @@ class MemberListIT {
             assertThat(ids(conversation.ask(stand("a", 0)))).containsExactly("b b");
             assertThat(ids(conversation.ask(stand("b b", 0)))).isEmpty();
             assertThat(redis.keys("redlock*"))
-                    .as("nothing stays but what was noted when it connected")
+                    .as("only the keys from the connect remain")
                     .allMatch(Set.of("redlock-node:marker", "redlock-node:clients")::contains);
         }
     }
@@ -94,7 +94,7 @@ class MemberListIT {
     }
 
     @Test
-    void onlyAChangeIsTold() {
+    void reportsOnlyChanges() {
         try (Conversation conversation = Conversation.with(redis.address())) {
             conversation.node().watch(Resource.MEMBERS);
             conversation.awaitEvent("watching members", 1);
@@ -117,7 +117,7 @@ class MemberListIT {
                 .build();
         try (Conversation ours = Conversation.with(redis.address());
                 Conversation theirs = Conversation.with(elsewhere)) {
-            ours.ask(Conversation.acquire("job", Conversation.token(1))); // which configures the node
+            ours.ask(Conversation.acquire("job", Conversation.token(1))); // this stores the fingerprint
             ours.ask(stand("a", 9_000));
 
             Answer answer = theirs.ask(stand("b", 9_000));
@@ -128,7 +128,7 @@ class MemberListIT {
     }
 
     @Test
-    void aNodeThatDoesNotTellTheMembersVotesAllTheSame() {
+    void aNodeWithoutAMemberListStillVotes() {
         redis.command("SET", KEY, "of a foreign type");
         try (Conversation conversation = Conversation.with(redis.address())) {
             assertThat(conversation.ask(stand("a", 9_000)).outcome()).isEqualTo(Outcome.FAILED);
@@ -164,7 +164,7 @@ class MemberListIT {
         b.close();
 
         awaitMembers(a, 1);
-        Engines.await() // a watcher is told on another thread, after the members can be read
+        Engines.await() // watchers run on another thread, after the list has changed
                 .untilAsserted(() -> assertThat(changes.get()).isGreaterThanOrEqualTo(2));
     }
 
@@ -195,7 +195,7 @@ class MemberListIT {
         long noted = redis.calls("zadd") - before;
         long ttls = 1 + (System.nanoTime() - start) / TTL.toNanos();
         assertThat(noted)
-                .as("in %s ttls, each early by a tenth at most, and twice in each what clients say of themselves", ttls)
+                .as("in %s ttls, each at most a tenth early, plus two exchanges of settings per ttl", ttls)
                 .isLessThanOrEqualTo(ttls * 10 / 9 + 2 * ttls + 3);
     }
 

@@ -50,7 +50,7 @@ final class CallTimeoutsIT {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    /** Connections are given up, and attempts to connect, only after half a minute. */
+    /** Reads and connects time out only after half a minute. */
     private static RedlockOptionsBuilder options() {
         return RedlockOptions.builder().ttl(Duration.ofMinutes(1)).nodeTimeout(VOTE);
     }
@@ -120,7 +120,7 @@ final class CallTimeoutsIT {
                     connect(nodes.get(0).address() + "," + nodes.get(1).address() + "," + silent.address());
 
             for (int i = 0; i < 10; i++) {
-                assertBounded(redlock, Duration.ZERO, 1); // from the first on, while it still connects
+                assertBounded(redlock, Duration.ZERO, 1); // including the first, during the connect
             }
             assertBounded(redlock, Duration.ofSeconds(1), 20);
         }
@@ -208,12 +208,12 @@ final class CallTimeoutsIT {
                 .isEmpty();
 
         Engines.pass(Duration.ofMillis(100));
-        // a majority decides every attempt; what is then still to be sent to the rest is not sent any more
+        // a majority decides each attempt, and the engine drops the unsent commands
         assertThat(refusals(some).sum()).isBetween((size / 2 + 1) * (retries + 1L), size * (retries + 1L));
         assertThat(refusals(some).max()).hasValue(retries + 1L);
     }
 
-    /** Whoever refuses an attempt looks how long the other's key can live, and what it keeps of the cluster. */
+    /** A refusal reads the expiry of the holder's key and of the fingerprint. */
     private static LongStream refusals(List<RedisNode> nodes) {
         return nodes.stream().mapToLong(node -> node.calls("pttl") / 2);
     }
@@ -230,7 +230,7 @@ final class CallTimeoutsIT {
                         .retryJitter(Duration.ofMillis(1)));
         Redlock sleepy = engines.connect(Engines.at(three(nodes)), options().retryDelay(Duration.ofMinutes(1)));
         Engines.await()
-                .until(() -> redlock.nodeConditions().containsValue("ok")); // which would be a reason to try at once
+                .until(() -> redlock.nodeConditions().containsValue("ok")); // that would trigger an immediate retry
 
         assertThat(untilRefused(redlock, 3))
                 .isBetween(Duration.ofMillis(900), Duration.ofMillis(900).plus(SLACK));

@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Timers that tell how many of them wait. */
+/** A scheduler that counts its pending timers. */
 final class CountedTimers implements Scheduler, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1, new StandaloneThreads());

@@ -85,7 +85,7 @@ final class CrashIT {
             Engines.await() // a node that was late has been healed
                     .until(() -> !tokens(nodes).contains("none") && Collections.disjoint(tokens(nodes), old));
             List<String> tokens = tokens(nodes);
-            frozen.send("ask"); // it finds the question when it wakes
+            frozen.send("ask"); // it reads the command after the thaw
             frozen.thaw();
 
             awaitLine(line -> line.startsWith("leads"));
@@ -147,7 +147,7 @@ final class CrashIT {
     }
 
     @Test
-    void aLeaderThatIsToldToEndHandsOverAtOnce(RedisNodes nodes) {
+    void aTerminatedLeaderHandsOverAtOnce(RedisNodes nodes) {
         try (JvmProcess ending = leader(nodes)) {
             Candidate next = follower(nodes);
 

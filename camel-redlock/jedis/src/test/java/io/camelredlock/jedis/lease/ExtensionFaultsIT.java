@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Automatic extension goes on as long as it may, and not one round longer. */
+/** Automatic extension survives faults and stops when the lease ends. */
 final class ExtensionFaultsIT {
 
     private static final String KEY = Engines.key("orders");
@@ -47,7 +47,7 @@ final class ExtensionFaultsIT {
         return lease;
     }
 
-    /** Deletes the keys until the lease is lost: what is deleted first may be healed meanwhile. */
+    /** Deletes the keys until the lease is lost, because the engine heals single keys. */
     private static void destroy(RedisNodes nodes, Lease lease) {
         Engines.await().until(() -> {
             nodes.forEach(node -> node.command("DEL", KEY));
@@ -97,7 +97,7 @@ final class ExtensionFaultsIT {
 
         links.all().forEach(link -> link.cut(Direction.REQUESTS)); // extensions pile up on their way
         Engines.await().until(() -> !late.isValid());
-        Engines.assertGone(nodes, KEY); // by their expiry
+        Engines.assertGone(nodes, KEY); // the keys expire
         Lease next = redlock.acquireAsync(redlock.request("orders").ttl(Duration.ofSeconds(10)))
                 .join()
                 .orElseThrow();
@@ -157,7 +157,7 @@ final class ExtensionFaultsIT {
         Lease lease =
                 redlock.acquire(redlock.request(resource).autoExtend(true)).orElseThrow();
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(5_000_000));
-        lease.close(); // on so busy a machine a lease of 300 ms may have been lost; no key may be left all the same
+        lease.close(); // a busy machine may lose a lease of 300 ms, but must still leave no key
     }
 
     private static boolean hasNoLock(RedisNodes nodes) {

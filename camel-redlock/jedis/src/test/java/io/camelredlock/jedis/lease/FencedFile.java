@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** How a file checks fencing tokens: its first line is that of its last writer. An example for the manual. */
+/** A file that checks fencing tokens: its first line holds the last writer's token. The manual quotes it. */
 final class FencedFile {
 
     private final Path file;

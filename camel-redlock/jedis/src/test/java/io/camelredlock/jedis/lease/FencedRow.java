@@ -9,7 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** How a row of a database checks fencing tokens. An example for the manual. */
+/** A database row that checks fencing tokens. The manual quotes it. */
 final class FencedRow implements AutoCloseable {
 
     private static final String TABLE =

@@ -58,7 +58,7 @@ final class LeaseLeaksIT {
         }
     }
 
-    /** Heap in use, timers, connections, and threads but for those that run callbacks. */
+    /** Measures heap, timers, connections, and all threads except those for callbacks. */
     private static List<Long> state(RedisNodes nodes, CountedTimers timers) {
         Engines.await().until(() -> timers.waiting() == 0);
         for (int i = 0; i < 3; i++) {

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Many names, many waiters, many starts, many nodes: nothing is mixed up, forgotten or left. */
+/** The engine stays correct and leaks nothing with many names, waiters, starts and nodes. */
 final class ManyClientsIT {
 
     private static final Duration TTL = Duration.ofSeconds(10);
@@ -145,9 +145,9 @@ final class ManyClientsIT {
     void restartsUnderTrafficAndRefusalsLeaveNoConnection(RedisNodes nodes) throws InterruptedException {
         List<RedisNode> three = nodes.all().subList(0, 3);
         long before = Engines.clients(three);
-        // who follows a holder waits for a ttl in nearly every round, as the nodes forget everything
+        // the nodes lose their data, so the next holder waits a ttl in nearly every round
         Redlock redlock = engines.connected(addresses(nodes, 3), Engines.ttl(Duration.ofSeconds(2)));
-        long connected = Engines.clients(three) + 3; // one more per node for whoever has to wait
+        long connected = Engines.clients(three) + 3; // waiters need one more per node
         for (int round = 0; round < (Engines.LONG ? 500 : 6); round++) {
             RedisNode node = three.get(round % 3);
             node.kill();

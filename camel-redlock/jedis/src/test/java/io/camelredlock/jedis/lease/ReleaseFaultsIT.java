@@ -33,10 +33,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Under faults, a release still reaches every node and reports the true result. */
 final class ReleaseFaultsIT {
 
-    /** So long that a key which merely expires is noticed. */
+    /** Long enough that an expiry cannot pass for a release. */
     private static final Duration TTL = Duration.ofSeconds(30);
 
-    /** So long that no vote is missed, and no answer called slow, because the machine is busy. */
+    /** Long enough that a busy machine causes no missed vote and no warning. */
     private static final Duration LONG_VOTE = Duration.ofSeconds(5);
 
     private static final String KEY = Engines.key("orders");
@@ -54,7 +54,7 @@ final class ReleaseFaultsIT {
         Lease lease = redlock.tryAcquire("orders").orElseThrow();
 
         assertThat(lease.release()).isEqualTo(Release.RELEASED);
-        nodes.get(2).thaw(); // it now does what it was asked meanwhile
+        nodes.get(2).thaw(); // it now runs the queued commands
 
         Engines.assertGone(nodes, KEY);
         assertThat(engines.connected(nodes, TTL).tryAcquire("orders")).isPresent();
@@ -106,7 +106,7 @@ final class ReleaseFaultsIT {
         NodeLinks links = nodes.links();
         Redlock redlock = engines.connected(links.addresses(), Engines.ttl(TTL));
         redlock.tryAcquire("warm-up").orElseThrow().release();
-        int resets = retries == 0 ? 1_000 : 1; // a look at the node may use up the first
+        int resets = retries == 0 ? 1_000 : 1; // a periodic check may use up the first
         links.to(0).resetBeforeReply(resets);
         links.to(1).resetBeforeReply(resets);
 
@@ -163,7 +163,7 @@ final class ReleaseFaultsIT {
                     .isInstanceOf(QuorumUnreachableException.class)
                     .hasMessageContaining("MISCONF");
 
-            Engines.assertGone(nodes, KEY); // by their expiry
+            Engines.assertGone(nodes, KEY); // the keys expire
         }
     }
 
@@ -190,11 +190,11 @@ final class ReleaseFaultsIT {
                     node -> Engines.await().until(() -> node.keys("redlock:*").isEmpty()));
             Engines.assertGone(nodes, Engines.leaderKey("orders"));
         }
-        // a node that does not end by itself would be waited for half a second
+        // close would wait half a second for a node that keeps running
         assertThat(closing.dividedBy(20)).isLessThan(Duration.ofMillis(400));
     }
 
-    /** As an executor that is shut down now interrupts whoever closes the engine at the end of its work. */
+    /** {@code shutdownNow} interrupts a task that closes the engine at its end. */
     @ParameterizedTest(name = "interrupted: {0}")
     @ValueSource(booleans = {false, true})
     void releasesUnderWayAreDeliveredBeforeTheEnd(boolean interrupted, RedisNodes nodes) {

@@ -38,7 +38,7 @@ final class RestartAndResetIT {
         return engines.connect(Engines.at(addresses), options.nodeTimeout(TTL.dividedBy(4)));
     }
 
-    /** One holds on the first two nodes, the second of which is killed and started again while the holder is cut off. */
+    /** A lease lives on the first two nodes. The second restarts while the holder is cut off. */
     private Lease holdAndRestart(RedisNodes nodes) {
         NodeLinks links = nodes.links();
         Redlock one = Engines.connected(engine(links.addresses()));
@@ -68,7 +68,7 @@ final class RestartAndResetIT {
     }
 
     @Test
-    void aNodeThatKeepsWhatItPromisedRefuses() {
+    void aNodeThatKeptItsDataRefuses() {
         try (RedisNodes durable = RedisNodes.builder()
                 .backend(RedisBackend.EMBEDDED)
                 .arguments("--appendonly", "yes", "--appendfsync", "always")

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A process that writes under a lease. Arguments: the addresses, the ttl in milliseconds, the URL of a database, a file. It writes
- * to both for each line it reads, having looked at its lease only once, before the first.
+ * A process that writes under a lease. The arguments are the addresses, the ttl in milliseconds, a database URL and a
+ * file. It checks its lease once, then writes to both for each line of input.
  */
 final class WriterJvm {
 
@@ -37,7 +37,7 @@ final class WriterJvm {
         }
     }
 
-    /** Something that is written. */
+    /** A write to a fenced resource. */
     private interface Write {
         void run() throws Exception;
     }

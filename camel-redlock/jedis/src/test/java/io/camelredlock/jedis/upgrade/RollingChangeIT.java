@@ -41,7 +41,7 @@ final class RollingChangeIT {
     private final Set<Lease> held = ConcurrentHashMap.newKeySet();
     private final AtomicInteger violations = new AtomicInteger();
 
-    /** How a member is configured. */
+    /** The configuration of a member. */
     private record Setup(String nodes, String previousNodes, Duration ttl, Duration maxTtl, Duration previousMaxTtl) {
 
         Redlock connect() {
@@ -86,7 +86,8 @@ final class RollingChangeIT {
         private void work(Lease lease) {
             held.add(lease);
             List<Lease> valid = held.stream().filter(Lease::isValid).toList();
-            if (valid.stream().filter(Lease::isValid).count() > 1) { // still: one may have ended before another began
+            if (valid.stream().filter(Lease::isValid).count()
+                    > 1) { // read again: one may have ended before another began
                 violations.incrementAndGet();
             }
             works.incrementAndGet();
@@ -117,7 +118,7 @@ final class RollingChangeIT {
     private void awaitOneLeader() {
         Engines.await().until(() -> {
             List<Member> leaders = leading(members);
-            assertThat(leading(leaders)).as("who lead while another does").hasSizeLessThanOrEqualTo(1);
+            assertThat(leading(leaders)).as("simultaneous leaders").hasSizeLessThanOrEqualTo(1);
             return leaders.size() == 1;
         });
     }
@@ -158,7 +159,7 @@ final class RollingChangeIT {
         roll(new Setup(addresses(nodes, 0, 1, 2), "", TTL, TTL, TTL));
 
         try (Redlock stranger = new Setup(addresses(nodes, 0, 1, 3), "", TTL, TTL, TTL).connect()) {
-            Engines.await().until(stranger::hasQuorum); // the nodes can be asked; one attempt is soon over
+            Engines.await().until(stranger::hasQuorum); // the nodes are reachable, so one attempt ends soon
             assertThatThrownBy(() -> stranger.tryAcquire("other"))
                     .isInstanceOf(QuorumUnreachableException.class)
                     .hasMessageContaining("set previousNodes");

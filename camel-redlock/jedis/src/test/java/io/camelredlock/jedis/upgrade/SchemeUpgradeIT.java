@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Members of a release whose keys and scripts are of the next version take the places of others one by one (S-N3). */
+/** A rolling update to the next version of the keys and scripts (S-N3). */
 final class SchemeUpgradeIT {
 
     @RegisterExtension
@@ -62,13 +62,13 @@ final class SchemeUpgradeIT {
         assertThat(take(2, "one").outcome()).isEqualTo(Outcome.HELD);
         assertThat(take(1, "two").outcome()).isEqualTo(Outcome.HELD);
         assertThat(take(1, "three").outcome()).isEqualTo(Outcome.GRANTED);
-        assertThat(redis.get(CONFIG)).as("left to who has it as theirs").contains(old);
+        assertThat(redis.get(CONFIG)).as("only its owner renews it").contains(old);
     }
 
     @Test
     void theNewSchemeTakesOverAfterTheLastOldClient() {
         take(1, "one");
-        redis.command("DEL", CONFIG); // as it expires when nobody uses it
+        redis.command("DEL", CONFIG); // simulates its expiry
 
         assertThat(take(2, "two").outcome()).isEqualTo(Outcome.GRANTED);
 

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
-/** A Chromium of this machine without a window. */
+/** A local headless Chromium. */
 record Browser(Path program) {
 
     static final int WIDTH = 1500;
@@ -23,7 +23,7 @@ record Browser(Path program) {
     private static final List<String> NAMES =
             List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
 
-    /** The browser; a test that asks for one where there is none is skipped. */
+    /** Returns the browser, or skips the test if none is installed. */
     static Browser installed() {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                 .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
@@ -33,7 +33,7 @@ record Browser(Path program) {
                 .orElseGet(() -> abort("there is no Chromium on the PATH to render the picture"));
     }
 
-    /** What the browser shows of a page, which is also kept as a PNG file. */
+    /** Takes a screenshot of the page and saves it as PNG. */
     BufferedImage picture(Path page, Path png) throws IOException {
         Path profile = Files.createTempDirectory("failover-browser");
         Process process = new ProcessBuilder(

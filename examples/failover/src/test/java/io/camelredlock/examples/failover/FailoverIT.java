@@ -33,7 +33,7 @@ class FailoverIT {
     }
 
     @Test
-    void saysWhatHappensWhileItHappens() {
+    void printsEventsAsTheyHappen() {
         assertThat(run.lines())
                 .anyMatch(line -> line.contains("leads"))
                 .anyMatch(line -> line.contains("SIGKILL to"))

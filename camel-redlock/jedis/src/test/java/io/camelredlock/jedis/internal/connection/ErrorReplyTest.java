@@ -36,7 +36,7 @@ class ErrorReplyTest {
                 "ERR unknown command 'HELLO', with args beginning with: '3'|CONNECTION|FAILED|leave protocol at RESP2",
                 "WRONGTYPE Operation against a key|CALL|FAILED|foreign type",
                 "ERR something new|NODE|FAILED|something new",
-                // Redis 6.2 wraps what a script met
+                // Redis 6.2 wraps errors from scripts
                 "ERR Error running script (call to f_1): @user_script:9: WRONGTYPE Operation against a key|CALL|FAILED|foreign type",
                 "ERR Error running script (call to f_1): @user_script:1: -READONLY You can't write|ROLE|INELIGIBLE|replica",
                 "ERR Error running script (call to f_1): @user_script:1: -OOM command not allowed|NODE|FAILED|maxmemory",
@@ -51,7 +51,7 @@ class ErrorReplyTest {
     }
 
     @Test
-    void l59_theArgumentsThatAServerRepeatsAreNotRepeatedHere() {
+    void omitsEchoedArguments() {
         String message = "ERR unknown command 'EVALSHA', with args beginning with: 'sha' '3' 'open-sesame'";
 
         assertThat(ErrorReply.of(message).reason()).isEqualTo("error reply: ERR unknown command 'EVALSHA'");

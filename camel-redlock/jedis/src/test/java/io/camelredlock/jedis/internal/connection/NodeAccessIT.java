@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/** Signing in, with and without success. */
+/** Successful and failed authentication. */
 @Tag("servers")
 class NodeAccessIT extends SingleNodeFixture {
 

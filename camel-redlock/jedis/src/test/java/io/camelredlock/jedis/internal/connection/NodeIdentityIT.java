@@ -15,7 +15,7 @@ import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.testkit.RedisNodes;
 import org.junit.jupiter.api.Test;
 
-/** A server that must not vote, although all is well with it (S-N2). */
+/** Healthy servers that must not vote (S-N2). */
 class NodeIdentityIT {
 
     private static final Token MINE = token(1);

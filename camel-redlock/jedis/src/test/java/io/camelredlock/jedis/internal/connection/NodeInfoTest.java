@@ -49,7 +49,7 @@ class NodeInfoTest {
     }
 
     @Test
-    void l96_aNodeThatDoesNotLetUsAskMayVoteAndThePermissionIsNamed() {
+    void namesAMissingInfoPermission() {
         Object noPermission =
                 new JedisAccessControlException("NOPERM this user has no permissions to run the 'info' command");
 

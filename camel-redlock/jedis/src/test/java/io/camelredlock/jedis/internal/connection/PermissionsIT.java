@@ -82,7 +82,7 @@ class PermissionsIT extends SingleNodeFixture {
         assertThat(answer.reason()).contains("no permission").contains("keyPrefix");
     }
 
-    /** Each user lacks one kind of permission; the line in the refusal is given to the node as it stands there. */
+    /** Each user lacks one permission. The test runs the ACL command from the error message unchanged. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -142,7 +142,7 @@ class PermissionsIT extends SingleNodeFixture {
         Engines.await().until(() -> redis.keys("redlock-node:clients").size() == 1);
     }
 
-    /** What the manual says behind the user's name and password, which is what an error says, too. */
+    /** The ACL rules of the manual, which error messages repeat. */
     private static String documented() {
         String line;
         try (Stream<String> manual = Files.lines(Path.of("../../src-docs/redis.md"))) {

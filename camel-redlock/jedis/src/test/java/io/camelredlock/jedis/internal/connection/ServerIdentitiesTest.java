@@ -54,7 +54,7 @@ class ServerIdentitiesTest {
     }
 
     @Test
-    void serversThatDoNotTellAreNotTheSame() {
+    void serversWithoutARunIdAreDistinct() {
         identities.claim(0, "");
         identities.claim(1, "");
 

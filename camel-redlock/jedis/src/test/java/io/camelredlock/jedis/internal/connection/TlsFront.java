@@ -18,7 +18,7 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Speaks TLS before a Redis server that does not, with a certificate of its own for one host name. */
+/** Terminates TLS in front of a plain Redis server, with a self-signed certificate for one host name. */
 final class TlsFront implements AutoCloseable {
 
     static final String STORE_PASSWORD = "changeit";
@@ -131,7 +131,7 @@ final class TlsFront implements AutoCloseable {
                     try {
                         task.run();
                     } catch (IOException ended) {
-                        // by the other side, or by close
+                        // the peer or close() ended the connection
                     }
                 },
                 "tls-front");

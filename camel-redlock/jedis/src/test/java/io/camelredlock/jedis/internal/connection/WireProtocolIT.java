@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each connection speaks the version of the protocol that was chosen, and what a node says of itself is understood in both. */
+/** Each connection uses the configured protocol, and the engine reads INFO in both. */
 final class WireProtocolIT extends SingleNodeFixture {
 
     private static final String SECRET = "open-sesame";
@@ -31,7 +31,7 @@ final class WireProtocolIT extends SingleNodeFixture {
 
     @ParameterizedTest
     @EnumSource
-    void bothConnectionsSpeakWhatWasChosenAfterSigningIn(WireProtocol protocol) {
+    void bothConnectionsUseTheConfiguredProtocol(WireProtocol protocol) {
         try (Conversation conversation = converse(options(protocol).password(SECRET))) {
             assertThat(conversation.ask(acquire("job", token(1))).outcome()).isEqualTo(Outcome.GRANTED);
             conversation.node().watch(Resource.lock("job"));
@@ -58,7 +58,7 @@ final class WireProtocolIT extends SingleNodeFixture {
     @ParameterizedTest
     @EnumSource
     @Tag("servers")
-    void aReplicaIsToldFromAMasterInBoth(WireProtocol protocol) {
+    void detectsAReplicaInBothProtocols(WireProtocol protocol) {
         redis.command("REPLICAOF", "127.0.0.1", Unreachable.port());
         try (Conversation conversation = converse(options(protocol).password(SECRET))) {
             conversation.awaitCondition("it is a replica");

@@ -136,14 +136,14 @@ class WrongPeerIT {
     }
 
     @Test
-    void aPeerThatWantsTlsIsSaidToWantIt() throws Exception {
+    void suggestsTlsForATlsPort() throws Exception {
         try (TlsFront front = TlsFront.of(redis.host(), redis.port(), "localhost", folder);
                 Conversation plain = brief("localhost:" + front.port())) {
             assertThat(plain.ask(acquire("job", token(1))).reason()).contains("TLS", "write rediss://");
         }
     }
 
-    /** As Redis does if plain words come in where it speaks TLS. */
+    /** Imitates a TLS port of Redis that receives plain text. */
     @Test
     void aPeerThatHangsUpOnTheFirstWordsSeemsToWantTls() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -160,7 +160,7 @@ class WrongPeerIT {
     }
 
     @Test
-    void aNodeThatAnsweredBeforeIsNotSaidToWantTls() throws Exception {
+    void suggestsNoTlsAfterAPlainReply() throws Exception {
         JedisOptions options = Engines.at(redis.address()).build();
         Handshake handshake =
                 new Handshake(options, new CredentialsSource(options, Runnable::run, Conversation.TICKER));
@@ -186,9 +186,9 @@ class WrongPeerIT {
     private static void hangUpOnAll(ServerSocket server) {
         while (!server.isClosed()) {
             try (Socket client = server.accept()) {
-                client.getInputStream().read(); // and leaves the rest, so the client is sent a reset
+                client.getInputStream().read(); // the unread rest causes a reset
             } catch (IOException ended) {
-                // the next one, if there is one
+                // serve the next client
             }
         }
     }

@@ -64,7 +64,7 @@ final class EvictionIT {
     }
 
     @Test
-    void theFirstGrantAfterAnEvictionShowsItThoughTheCountersWereReset() {
+    void resetCountersHideNoEviction() {
         try (PassiveSession session = session(TTL)) {
             Answer before = session.ask(acquire("job", token(1)));
             evictAll();
@@ -92,7 +92,7 @@ final class EvictionIT {
     }
 
     @Test
-    void aNoteFromBeforeTheClockWasSetBackIsDatedAnew() {
+    void rewritesANoteFromTheFuture() {
         evictAll();
         doubtOfANewProcess(TTL);
         String note = redis.get("redlock-node:evictions").orElseThrow();

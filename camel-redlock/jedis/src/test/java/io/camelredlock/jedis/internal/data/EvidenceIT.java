@@ -115,7 +115,7 @@ class EvidenceIT extends SingleNodeFixture {
         assertThat(ask(acquire("job", THEIRS)).evidence().vanished()).isFalse();
     }
 
-    /** Else one key that somebody else uses would cost every new holder of any lock the wait. */
+    /** Otherwise one foreign key would make every new holder of any lock wait. */
     @Test
     void anErrorSaysNothingOfTheData() {
         redis.command("RPUSH", "redlock:foreign", "x");
@@ -160,7 +160,7 @@ class EvidenceIT extends SingleNodeFixture {
     @Test
     void anIdleNodesClockIsCheckedRegularly() {
         Duration ttl = Duration.ofMillis(800);
-        // after an answer that takes longer than driftFactor allows, the next look is not due so late
+        // a reply that is too slow for driftFactor brings the next check forward
         RedlockOptionsBuilder options =
                 RedlockOptions.builder().ttl(ttl).driftFactor(0.15).takeover(Takeover.GUARDED);
         try (Conversation brief = converse(options)) {
@@ -174,7 +174,7 @@ class EvidenceIT extends SingleNodeFixture {
 
     @Test
     void classicAsksAndShowsNothing() {
-        conversation.close(); // which goes on asking
+        conversation.close(); // it keeps sending commands
         redis.flush();
         try (Conversation classic = converse(RedlockOptions.builder().takeover(Takeover.CLASSIC))) {
             classic.awaitOk();

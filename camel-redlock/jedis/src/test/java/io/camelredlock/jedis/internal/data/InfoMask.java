@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Stands before a real server and rewrites lines of its INFO, so that it replies as another product or a provider does. */
+/** A proxy that rewrites lines of INFO to imitate another product or a provider. */
 final class InfoMask implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, String> lines;
 
-    /** {@code lines} has, by the name of a field, the line that replaces it. Blanks pad it to the length that the reply announces. */
+    /** {@code lines} maps a field to its new line. Blanks pad the line, so that the reply keeps its length. */
     InfoMask(RedisNode redis, Map<String, String> lines) throws IOException {
         this.lines = lines;
         threads.submit(() -> {

@@ -41,7 +41,7 @@ class KnownEmptyIT extends SingleNodeFixture {
     }
 
     @Test
-    void theNodesOfTheTestKitAreMarkedUnlessToldOtherwise() {
+    void theTestKitMarksNodesByDefault() {
         try (RedisNodes nodes = RedisNodes.start(1)) {
             RedisNode node = nodes.get(0);
             assertThat(node.get(MARKER).orElseThrow()).endsWith(":0");

@@ -59,7 +59,7 @@ class MarkerIT extends SingleNodeFixture {
     }
 
     @Test
-    void aNodeGetsAMarkerThatSaysWhatItIsBeforeItVotes() {
+    void aNodeGetsAMarkerBeforeItVotes() {
         Incarnation shown = granted().evidence().incarnation();
 
         assertThat(redis.get(MARKER)).contains(shown.marker());
@@ -131,18 +131,18 @@ class MarkerIT extends SingleNodeFixture {
     @Test
     void ofTwoThatFindNoMarkerOnlyTheFirstWritesOne() {
         MaintenanceCalls scripts = new MaintenanceCalls(new Keys("redlock:"));
-        conversation.close(); // which would write one as well
+        conversation.close(); // it would write a marker too
         redis.command("DEL", MARKER);
 
         String first = answer(scripts.replaceMarker("", "00000000000000a1:run:history", ""));
         String second = answer(scripts.replaceMarker("", "00000000000000b2:run:history", ""));
 
         assertThat(first).startsWith("00000000000000a1:run:history:");
-        assertThat(second).as("what the second is told").isEqualTo(first);
+        assertThat(second).as("events of the second").isEqualTo(first);
         assertThat(redis.get(MARKER)).contains(first);
     }
 
-    /** The marker that the node then has. */
+    /** Returns the node's resulting marker. */
     private String answer(CommandArguments call) {
         JedisOptions options = Engines.options().nodes(redis.address()).build();
         try (NodeConnection connection =

@@ -57,7 +57,7 @@ final class PeerSettingsIT {
         }
     }
 
-    /** Engines of tests name their cluster. */
+    /** The tests' engines set a {@code clusterId}. */
     @Test
     void aDifferentNodeListIsReported(RedisNodes nodes) {
         String first = nodes.get(0).address();
@@ -81,7 +81,7 @@ final class PeerSettingsIT {
         Redlock differing =
                 engines.connected(first + "," + second, Engines.ttl(TTL).takeover(Takeover.CLASSIC));
 
-        awaitRemarks(changing, "takeover"); // so what the others noted has been read
+        awaitRemarks(changing, "takeover"); // it has now read the others' settings
         assertThat(changing.nodes()).extracting(NodeReport::remark).noneMatch(remark -> remark.contains("in nodes"));
         awaitRemarks(differing, "in nodes");
     }

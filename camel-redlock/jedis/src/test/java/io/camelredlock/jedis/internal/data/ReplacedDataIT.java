@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A node that was a replica for a moment has other data, on the same server and connection, with the marker that it had: the first
- * answer from them shows it (S-T2).
+ * A node that was briefly a replica has other data, but the same process, connection and marker. Its first reply must
+ * reveal the change (S-T2).
  */
 @Tag("servers")
 final class ReplacedDataIT {
@@ -72,7 +72,7 @@ final class ReplacedDataIT {
         expectNewIncarnation(first, session.ask(acquire("job", THEIRS)));
     }
 
-    /** A replica that goes on where it was deletes what the other master did, which evicts or expires keys by rules of its own. */
+    /** A partial resynchronization replays the other master's evictions and expiries. */
     @Test
     void dataChangedByAnotherMasterIsANewIncarnation() {
         replicate(copy, redis);
@@ -98,7 +98,7 @@ final class ReplacedDataIT {
         assertThat(session.isDoubtful()).isTrue();
     }
 
-    /** Gives a node the data of the other one, and lets each go its own way again; whether all of it, or what it lacked. */
+    /** Copies the other node's data by a full or partial resynchronization, then ends the replication. */
     private static String replicate(RedisNode to, RedisNode from) {
         long before = fullSyncs(from);
         to.command("REPLICAOF", from.host(), Integer.toString(from.port()));

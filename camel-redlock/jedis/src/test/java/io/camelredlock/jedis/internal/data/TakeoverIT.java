@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a new holder does when real nodes have lost the keys of an earlier one (S-T1, S-T5). */
+/** A new holder waits when real nodes have lost the previous holder's keys (S-T1, S-T5). */
 class TakeoverIT {
 
     @RegisterExtension
@@ -81,7 +81,7 @@ class TakeoverIT {
         one.tryAcquire("orders").orElseThrow().release();
 
         assertThat(other.tryAcquire("orders")).isPresent();
-        await().atMost(TTL.dividedBy(2)) // an answer may have been too slow to tell; the next one tells
+        await().atMost(TTL.dividedBy(2)) // retry, because a slow reply proves nothing about the clock
                 .untilAsserted(() -> assertThat(other.nodes()).allMatch(NodeReport::isWell));
     }
 
@@ -103,7 +103,7 @@ class TakeoverIT {
         Redlock one = engine(links.addresses());
         Redlock other = engine(nodes);
         Lease held = one.tryAcquire("orders").orElseThrow();
-        links.cut(); // or it would heal one node before the other forgets
+        links.cut(); // otherwise it would heal one node before the other loses its data
         loss.inject(nodes.get(0));
         loss.inject(nodes.get(1));
         Engines.connected(other);

@@ -21,100 +21,100 @@ class CallQueueTest {
     private static final long LONG = Duration.ofSeconds(60).toNanos();
 
     private final ServerIdentities identities = new ServerIdentities(List.of("a:1", "b:2"), false);
-    private final CallQueue intake = new CallQueue(Conversation.TICKER, identities, 1);
+    private final CallQueue queue = new CallQueue(Conversation.TICKER, identities, 1);
     private final Call acquire = new Call(Conversation.acquire("job", Conversation.token(1)), answer -> {});
     private final Call release = new Call(Conversation.release("job", Conversation.token(1)), answer -> {});
 
     @Test
     void callsComeOutInTheirOrder() {
-        assertThat(intake.offer(acquire)).isEmpty();
-        assertThat(intake.offer(release)).isEmpty();
+        assertThat(queue.offer(acquire)).isEmpty();
+        assertThat(queue.offer(release)).isEmpty();
 
-        assertThat(intake.poll()).isSameAs(acquire);
-        assertThat(intake.poll()).isSameAs(release);
-        assertThat(intake.poll()).isNull();
+        assertThat(queue.poll()).isSameAs(acquire);
+        assertThat(queue.poll()).isSameAs(release);
+        assertThat(queue.poll()).isNull();
     }
 
     @Test
     void aDisconnectedNodeRefusesAllAndOwesReleases() {
-        intake.become(NodeState.disconnected("connection refused"));
+        queue.become(NodeState.disconnected("connection refused"));
 
-        assertThat(intake.offer(acquire)).contains(Answer.failed("not connected: connection refused"));
-        assertThat(intake.owed().size()).isZero();
-        assertThat(intake.offer(release)).map(Answer::outcome).contains(Outcome.FAILED);
-        assertThat(intake.owed().size()).isEqualTo(1);
-        assertThat(intake.isEmpty()).isTrue();
+        assertThat(queue.offer(acquire)).contains(Answer.failed("not connected: connection refused"));
+        assertThat(queue.owed().size()).isZero();
+        assertThat(queue.offer(release)).map(Answer::outcome).contains(Outcome.FAILED);
+        assertThat(queue.owed().size()).isEqualTo(1);
+        assertThat(queue.isEmpty()).isTrue();
     }
 
     @Test
     void anIneligibleNodeTakesReleasesOnly() {
-        intake.become(NodeState.ineligible("it is a replica"));
+        queue.become(NodeState.ineligible("it is a replica"));
 
-        assertThat(intake.offer(acquire)).contains(Answer.ineligible("it is a replica"));
-        assertThat(intake.offer(release)).isEmpty();
+        assertThat(queue.offer(acquire)).contains(Answer.ineligible("it is a replica"));
+        assertThat(queue.offer(release)).isEmpty();
     }
 
     @Test
     void theSecondNameOfAServerTakesReleasesOnly() {
         identities.claim(0, "same");
-        intake.identify("same");
+        queue.identify("same");
 
-        assertThat(intake.offer(acquire)).map(Answer::outcome).contains(Outcome.INELIGIBLE);
-        assertThat(intake.offer(release)).isEmpty();
+        assertThat(queue.offer(acquire)).map(Answer::outcome).contains(Outcome.INELIGIBLE);
+        assertThat(queue.offer(release)).isEmpty();
     }
 
     @Test
     void aClosedNodeTakesNothingAndOwesNothing() {
-        intake.close();
+        queue.close();
 
-        assertThat(intake.offer(acquire)).contains(Answer.failed("closed"));
-        assertThat(intake.offer(release)).contains(Answer.failed("closed"));
-        assertThat(intake.owed().size()).isZero();
+        assertThat(queue.offer(acquire)).contains(Answer.failed("closed"));
+        assertThat(queue.offer(release)).contains(Answer.failed("closed"));
+        assertThat(queue.owed().size()).isZero();
     }
 
     @Test
     void nobodySleepsOverACall() {
-        intake.offer(acquire);
+        queue.offer(acquire);
 
-        intake.await(LONG, Sleeper.plain());
+        queue.await(LONG, Sleeper.plain());
 
-        assertThat(intake.poll()).isSameAs(acquire);
+        assertThat(queue.poll()).isSameAs(acquire);
     }
 
     @Test
     void aCallWakesTheSleeper() {
         Thread caller = new Thread(() -> {
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-            intake.offer(acquire);
+            queue.offer(acquire);
         });
         caller.start();
 
-        while (intake.isEmpty()) {
-            intake.await(LONG, Sleeper.plain());
+        while (queue.isEmpty()) {
+            queue.await(LONG, Sleeper.plain());
         }
 
-        assertThat(intake.poll()).isSameAs(acquire);
+        assertThat(queue.poll()).isSameAs(acquire);
     }
 
     @Test
     void aPokeIsNotLost() {
-        intake.poke();
+        queue.poke();
 
-        intake.await(LONG, Sleeper.plain());
-        intake.poke();
-        intake.rest(LONG, Sleeper.plain());
+        queue.await(LONG, Sleeper.plain());
+        queue.poke();
+        queue.rest(LONG, Sleeper.plain());
 
-        assertThat(intake.isEmpty()).isTrue();
+        assertThat(queue.isEmpty()).isTrue();
     }
 
     @Test
-    void whoRestsDoesNotSpinOverCallsThatCannotBeDone() {
-        intake.offer(acquire);
+    void aRestingThreadDoesNotSpin() {
+        queue.offer(acquire);
         long start = System.nanoTime();
         int wakeUps = 0;
 
         while (System.nanoTime() - start < Duration.ofMillis(100).toNanos()) {
-            intake.rest(Duration.ofMillis(20).toNanos(), Sleeper.plain());
+            queue.rest(Duration.ofMillis(20).toNanos(), Sleeper.plain());
             wakeUps++;
         }
 
@@ -125,7 +125,7 @@ class CallQueueTest {
     void anInterruptDoesNotStick() {
         Thread.currentThread().interrupt();
 
-        intake.await(LONG, Sleeper.plain());
+        queue.await(LONG, Sleeper.plain());
 
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }

@@ -101,11 +101,11 @@ final class CanGrantIT extends SingleNodeFixture {
 
             assertStaysUnfit(second, ".*clusterId.*as written.*the same addresses.*the same clusterId.*", log);
             first.close();
-            assertIsWellUnasked(second, log); // what the first one wrote expires
+            assertIsWellUnasked(second, log); // the first member's fingerprint expires
         }
     }
 
-    /** Whatever is asked of it meanwhile, as releases and the members' news go on being answered. */
+    /** The condition must last although the node still answers releases and member updates. */
     private void assertStaysUnfit(Redlock redlock, String cause, CapturedLog log) {
         Engines.await().until(() -> {
             ask(redlock);
@@ -142,7 +142,7 @@ final class CanGrantIT extends SingleNodeFixture {
         try {
             redlock.tryAcquire("orders").ifPresent(Lease::release);
         } catch (RedlockException refused) {
-            // as it is to be
+            // expected
         }
     }
 

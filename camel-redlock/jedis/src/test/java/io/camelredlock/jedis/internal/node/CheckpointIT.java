@@ -14,7 +14,7 @@ import org.crac.Core;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A process that is frozen into a checkpoint and goes on (S-L1). */
+/** A process resumes from a checkpoint (S-L1). */
 final class CheckpointIT {
 
     @RegisterExtension

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Jedis sends a large batch in parts, and none of them makes a node's clock look wrong. */
 final class FullBatchIT {
 
-    /** What Jedis collects before it sends by itself. */
+    /** The size of Jedis' output buffer. */
     private static final int BUFFER_BYTES = 8192;
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = Engines.nodes(1);
 
-    /** The wall clock, which the nodes have as well; the first time it is asked, a pause comes before the answer. */
+    /** The wall clock, which the nodes share. The first reading pauses. */
     private static Ticker slowAtFirst() {
         AtomicInteger asked = new AtomicInteger();
         return new Ticker() {

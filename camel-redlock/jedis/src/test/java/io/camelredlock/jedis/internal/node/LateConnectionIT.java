@@ -44,7 +44,7 @@ final class LateConnectionIT extends SingleNodeFixture {
     @Test
     void aSwallowedReplyBlocksTheNodeForAFewVotesOnly() {
         long connections = proxy.connections();
-        conversation.awaitLook(); // or its reply may be the next
+        conversation.awaitLook(); // otherwise the fault may hit the reply to a check
         long start = System.nanoTime();
         proxy.dropReplies(1);
         CompletableFuture<Answer> lost = conversation.send(Conversation.acquire("job", MINE));

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** After close there is no thread, no connection, and no answer but that it is closed. */
+/** A closed node has no thread and no connection, and refuses every call. */
 class NodeCloseIT extends SingleNodeFixture {
 
     @RegisterExtension

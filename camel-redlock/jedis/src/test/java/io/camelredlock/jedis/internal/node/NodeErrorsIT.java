@@ -31,7 +31,7 @@ final class NodeErrorsIT extends SingleNodeFixture {
     private final AtomicInteger errorsLeft = new AtomicInteger();
     private final AtomicInteger refusalsLeft = new AtomicInteger();
 
-    /** The clock, which is read everywhere; while errors are left, threads of the node get one instead. */
+    /** A clock that throws the remaining errors on the node's threads. */
     private final Ticker ticker = new Ticker() {
         @Override
         public long nanos() {
@@ -63,7 +63,7 @@ final class NodeErrorsIT extends SingleNodeFixture {
         }
         Thread thread = new Thread(task, "node under test");
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((ended, error) -> {}); // or a test that waits would fail of it
+        thread.setUncaughtExceptionHandler((ended, error) -> {}); // otherwise Awaitility would fail the test
         thread.start();
     }
 

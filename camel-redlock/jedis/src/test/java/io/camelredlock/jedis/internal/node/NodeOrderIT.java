@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** First in, first out, at most once; and what happens to calls when a node falls silent (S-C1, S-C2, S-C3). */
+/** Calls run in order and at most once, even when a node falls silent (S-C1, S-C2, S-C3). */
 class NodeOrderIT extends SingleNodeFixture {
 
     @RegisterExtension
@@ -122,7 +122,7 @@ class NodeOrderIT extends SingleNodeFixture {
     void aWithdrawnCallIsNeverSent() {
         redis.freeze();
         conversation.send(inspect("first"));
-        awaitStalled(); // so that the next calls stand behind the first
+        awaitStalled(); // so that the next calls queue behind the first
         Call withdrawn = new Call(heal("job", MINE, 0), answer -> {});
         assertThat(conversation.node().submit(withdrawn)).isEmpty();
         CompletableFuture<Answer> last = conversation.send(inspect("last"));
@@ -137,7 +137,7 @@ class NodeOrderIT extends SingleNodeFixture {
     @Test
     void aReadTimeoutFailsCallsAndReconnects() {
         long connections = proxy.connections();
-        conversation.awaitLook(); // or the next one may be what is waited for
+        conversation.awaitLook(); // otherwise the node may be waiting for a periodic check
         redis.freeze();
         CompletableFuture<Answer> written = conversation.send(acquire("job", MINE));
         CompletableFuture<Answer> queued = conversation.send(extend("job", MINE, 0));
@@ -154,7 +154,7 @@ class NodeOrderIT extends SingleNodeFixture {
     @Test
     void nothingIsSentTwice() {
         long before = redis.calls("evalsha");
-        conversation.awaitLook(); // or its reply may be the next
+        conversation.awaitLook(); // otherwise the fault may hit the reply to a check
         proxy.resetBeforeReply(1);
 
         Answer answer = conversation.ask(acquire("job", MINE));
@@ -194,7 +194,7 @@ class NodeOrderIT extends SingleNodeFixture {
     }
 
     @Test
-    void anOwedReleaseGoesOutBeforeWhatIsAskedNext() {
+    void aPendingReleasePrecedesTheNextCall() {
         conversation.ask(acquire("job", MINE));
         cutOff();
         conversation.ask(release("job", MINE));
@@ -258,12 +258,12 @@ class NodeOrderIT extends SingleNodeFixture {
         await().atMost(PATIENCE).until(() -> clients() <= before);
     }
 
-    /** Until attempts are refused because an answer is overdue. */
+    /** Waits until the node refuses attempts because a reply is overdue. */
     private void awaitStalled() {
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> {
             Call attempt = new Call(acquire("any", MINE), answer -> {});
             Optional<Answer> refusal = conversation.node().submit(attempt);
-            attempt.withdraw(); // if it was taken nobody waits for it
+            attempt.withdraw(); // nobody waits for an accepted call
             return refusal.filter(answer -> answer.reason().startsWith("stalled"))
                     .isPresent();
         });

@@ -232,7 +232,7 @@ class NodeStatesIT {
         try {
             jedis.eval("while true do end");
         } catch (RuntimeException killed) {
-            // as it shall be
+            // expected
         }
     }
 }

@@ -59,13 +59,13 @@ final class NodeTroubleIT {
             before.extend(TTL);
             assertThat(before.release()).isEqualTo(Release.RELEASED);
             Redlock cold = engines.connect(Engines.at(nodes.addresses()), options());
-            Engines.await().until(cold::hasQuorum); // or its first attempt may be over before it is connected
+            Engines.await().until(cold::hasQuorum); // otherwise its first attempt may end before it connects
             everythingWorks(warm, cold);
             everythingWorks(cold, warm);
             List.of(nodes.get(0), nodes.get(2))
                     .forEach(node -> Engines.await().until(() -> node.pttl(Engines.key("orders")) == -2));
             awaitUnreachableToo().untilAsserted(() -> {
-                warm.tryAcquire("probe"); // some trouble shows only when it is asked for something
+                warm.tryAcquire("probe"); // some faults show only in the reply to a command
                 assertThat(Engines.condition(warm, bad.address())).matches(trouble.condition());
             });
         }
@@ -122,7 +122,7 @@ final class NodeTroubleIT {
         assertThat(lease.isValid()).isTrue();
     }
 
-    /** What was logged, but for slow answers: on a busy machine any node may give one. */
+    /** Returns the log without warnings about slow replies, which a busy machine causes at random. */
     private static List<String> troubles(CapturedLog log) {
         return log.lines().stream()
                 .filter(line -> !line.contains("longer than half of nodeTimeout"))

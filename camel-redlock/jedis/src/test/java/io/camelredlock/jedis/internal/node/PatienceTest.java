@@ -51,7 +51,7 @@ class PatienceTest {
     }
 
     @Test
-    void silenceIsBornForTheTimeOfAFewVotesWhateverTheTtl() {
+    void toleratesAFewMissedVotesAtAnyTtl() {
         assertThat(patience.readTimeoutMillis()).isEqualTo(1_500);
         assertThat(new Patience(millis(1), millis(1_000)).readTimeoutMillis()).isEqualTo(1_000);
 

@@ -30,7 +30,7 @@ class PendingReleasesTest {
     }
 
     @Test
-    void whatHasExpiredIsNotOwed() {
+    void dropsExpiredReleases() {
         owed.add(release("long", 100), NOW);
         owed.add(release("short", 10), NOW);
 
@@ -38,7 +38,7 @@ class PendingReleasesTest {
     }
 
     @Test
-    void whatHasExpiredTakesNoRoom() {
+    void expiredReleasesTakeNoRoom() {
         for (int i = 0; i < 100; i++) {
             owed.add(release("job-" + i, 10), NOW + millis(i));
         }
@@ -57,7 +57,7 @@ class PendingReleasesTest {
     }
 
     @Test
-    void whatCouldNotBeDeliveredIsFirstAgain() {
+    void undeliveredReleasesStayFirst() {
         owed.add(release("a", 100), NOW);
         owed.add(release("b", 100), NOW);
         List<Owed> taken = owed.take(2, NOW);

@@ -54,7 +54,7 @@ class SubscriptionsIT extends SingleNodeFixture {
     }
 
     @Test
-    void theReleaseOfANamespaceIsToldToo() {
+    void publishesTheReleaseOfALeadership() {
         Resource namespace = Resource.leadership("orders {eu}");
         watch(namespace);
         conversation.ask(Conversation.command(Verb.ACQUIRE, List.of(namespace), List.of(MINE), List.of(0L)));
@@ -176,7 +176,7 @@ class SubscriptionsIT extends SingleNodeFixture {
         watch(JOB);
         proxy.cut();
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> proxy.connections() > 2);
-        Engines.pass(Duration.ofSeconds(6)); // the other connection is given up earlier than the one that listens
+        Engines.pass(Duration.ofSeconds(6)); // the command connection times out before the subscription
 
         proxy.heal();
 

@@ -20,7 +20,7 @@ class FingerprintTest {
     }
 
     @Test
-    void onlyWhatDiffersIsNamedWithBothValues() {
+    void namesOnlyTheDifferences() {
         String reason = OURS.differencesTo(new Fingerprint("ours", 2, 20_000, 0.01).text());
 
         assertThat(reason)
@@ -30,7 +30,7 @@ class FingerprintTest {
     }
 
     @Test
-    void whoComesWithOtherNodesIsToldTheOption() {
+    void namesTheOptionForOtherNodes() {
         assertThat(OURS.differencesTo(new Fingerprint("theirs", 1, 10_000, 0.01).text()))
                 .contains("clusterId 'theirs' (here 'ours')", "set previousNodes")
                 .contains("localhost and 127.0.0.1", "write the same addresses", "set the same clusterId")
@@ -39,7 +39,7 @@ class FingerprintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "text", "a|1|2", "a|1|2|x", "a|1|2|3|", "a|1|2|1-1"})
-    void garbageIsSaidToBeUnreadable(String garbage) {
+    void reportsGarbageAsUnreadable(String garbage) {
         assertThat(Fingerprint.parse(garbage)).isEmpty();
         assertThat(OURS.differencesTo(garbage)).contains("cannot read");
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Which keys there are on a node, how long they live, and that everybody else's are left alone (S-N1, S-N3). */
+/** The engine's keys and their expiries. It leaves foreign keys alone (S-N1, S-N3). */
 @Tag("servers")
 class KeysOnNodesIT extends SingleNodeFixture {
 

@@ -70,7 +70,7 @@ class KeysTest {
                 "a:{}",
                 "\n}"
             })
-    void l112_theHelperLiesInTheSlotOfItsKey(String name) {
+    void theMetaHashSharesTheSlotOfItsKey(String name) {
         for (Keys keys : List.of(DEFAULT, BARE, new Keys("{"), new Keys("}:"))) {
             for (Resource resource : List.of(Resource.lock(name), Resource.leadership(name))) {
                 String own = keys.own(resource);
@@ -149,7 +149,7 @@ class KeysTest {
         return name.toString();
     }
 
-    /** By Jedis' own arithmetic. */
+    /** Jedis computes the slots. */
     private static int slot(String key) {
         return JedisClusterCRC16.getSlot(key);
     }

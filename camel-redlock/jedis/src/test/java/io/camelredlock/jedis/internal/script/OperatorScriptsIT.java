@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The scripts that look whether a lease is kept, and that remove one by force, with each of their replies. */
+/** Each reply of the scripts that verify and force-release a lease. */
 @Tag("servers")
 class OperatorScriptsIT extends SingleNodeFixture {
 
@@ -50,7 +50,7 @@ class OperatorScriptsIT extends SingleNodeFixture {
         return command(Verb.VERIFY, List.of(Resource.lock("job")), List.of(token), List.of());
     }
 
-    /** Whatever is there. */
+    /** Applies to any holder. */
     private static Command forceAll(String... names) {
         List<Resource> resources = List.of(names).stream().map(Resource::lock).toList();
         return command(Verb.FORCE, resources, List.of(), List.of());
@@ -66,7 +66,7 @@ class OperatorScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void verifyTellsWhoseItIsAndWritesNothing() {
+    void verifyReportsTheOwnerAndWritesNothing() {
         assertThat(conversation.ask(verify(MINE))).isEqualTo(Answer.lost(Answer.ABSENT));
         assertThat(redis.keys("*job*")).isEmpty();
         conversation.ask(acquire("job", MINE));
@@ -80,7 +80,7 @@ class OperatorScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void forceRemovesWhateverIsThereAndSaysWhoseItWas() {
+    void forceRemovesAndReportsAnyHolder() {
         conversation.ask(acquire("job", MINE));
         String ends = meta().get("x");
 
@@ -114,7 +114,7 @@ class OperatorScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void forceOfWhatIsFreeSaysSoAndWritesNothing() {
+    void forceWritesNothingForAFreeLock() {
         assertThat(conversation.ask(forceAll("job"))).isEqualTo(Answer.lost(Answer.ABSENT));
 
         assertThat(redis.keys("*job*")).isEmpty();

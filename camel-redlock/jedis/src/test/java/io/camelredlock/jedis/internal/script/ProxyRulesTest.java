@@ -24,8 +24,7 @@ class ProxyRulesTest {
         "CLASSIC, true, false, fencing",
         "CLASSIC, false, true, notifications"
     })
-    void whatTakesMoreThanOneKeyIsRefusedByName(
-            Takeover takeover, boolean fencing, boolean notifications, String option) {
+    void refusesFeaturesThatNeedSeveralKeys(Takeover takeover, boolean fencing, boolean notifications, String option) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> settings(takeover, fencing, notifications))
                 .withMessageStartingWith(option)

@@ -44,7 +44,7 @@ class ScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void acquireTakesWhatIsFree() {
+    void acquireTakesAFreeLock() {
         Answer answer = conversation.ask(acquire("job", MINE));
 
         assertThat(answer.outcome()).isEqualTo(Outcome.GRANTED);
@@ -97,7 +97,7 @@ class ScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void heldTellsTheLongestOfSeveral() {
+    void heldReportsTheLongestHolder() {
         redis.command("SET", "redlock:a", "x", "PX", "60000");
         redis.command("SET", "redlock:b", "x", "PX", "1000");
         redis.command("SET", "redlock:c", "x");
@@ -125,7 +125,7 @@ class ScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void nothingShortensWhatTheTokenHas() {
+    void noScriptShortensAGrant() {
         conversation.ask(acquire("job", MINE));
         redis.command("PEXPIRE", KEY, "60000");
         List<Resource> job = List.of(Resource.lock("job"));
@@ -162,7 +162,7 @@ class ScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void extendOfWhatIsGoneOrTakenIsLost() {
+    void extendReportsAMissingOrForeignKey() {
         assertThat(conversation.ask(extend("job", MINE, 0))).isEqualTo(Answer.lost("absent"));
 
         conversation.ask(acquire("job", THEIRS));
@@ -172,7 +172,7 @@ class ScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void healGivesBackWhatIsAbsentAndNothingElse() {
+    void healRestoresOnlyAbsentKeys() {
         long fence = conversation.ask(acquire("job", MINE)).fences().get(0);
         redis.command("DEL", KEY, META);
 
@@ -201,7 +201,7 @@ class ScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void releaseOfSeveralRemovesWhatIsLeft() {
+    void releaseRemovesTheRemainingKeys() {
         conversation.ask(acquire("a", MINE));
         conversation.ask(acquire("b", THEIRS));
         List<Resource> both = List.of(Resource.lock("a"), Resource.lock("b"));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A nutcracker of this machine in front of some nodes, among which it spreads the keys. */
+/** A local twemproxy that shards keys over some nodes. */
 final class Twemproxy implements AutoCloseable {
 
     private static final List<Path> PLACES = List.of(

@@ -95,7 +95,7 @@ class NoLeftoversIT {
         return !program.contains("redis-server") && !program.endsWith("java");
     }
 
-    /** A zombie that nobody has fetched yet has no program any more. */
+    /** A zombie process has no command. */
     private static boolean runs(ProcessHandle process) {
         return process.isAlive() && process.info().command().isPresent();
     }

@@ -9,7 +9,7 @@ import io.camelredlock.testkit.RedisNodes;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts three nodes and a JVM, freezes one node and the JVM, tells the process ids, and waits to be killed. */
+/** Starts three nodes and a JVM, freezes one node and the JVM, prints the process ids, and waits to be killed. */
 final class NodesInAChildJvm {
 
     private NodesInAChildJvm() {}
