@@ -37,13 +37,13 @@
       <artifactId>camel-support</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Part of every Camel. Tells whether parts of an exchange run side by side. -->
+    <!-- Part of every Camel. The loss guard reads from it whether a split or multicast runs in parallel. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-core-processor</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Looked at only where a route uses it: to know which routes work under a namespace. -->
+    <!-- Loaded only for a master: route, to read its namespace. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-master</artifactId>
@@ -90,18 +90,18 @@
       <artifactId>camel-test-junit5</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A schedule that is the same on all members. -->
+    <!-- Loaded only for a Quartz route, to detect a scheduler in standby. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-quartz</artifactId>
-      <scope>test</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-resilience4j</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What a hand-over string travels through. -->
+    <!-- Transports for hand-over strings. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-jms</artifactId>
@@ -203,7 +203,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- For the same tests with other releases. -->
+      <!-- The compatibility module runs these tests with other releases. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -74,7 +74,7 @@
       <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The probes are asked over HTTP. -->
+    <!-- The tests call the probes over HTTP. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
@@ -108,7 +108,7 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- For the same tests with other releases. -->
+      <!-- The compatibility module runs these tests with other releases. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -5,7 +5,6 @@ import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.IdleWatch;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
 import io.camelredlock.component.internal.lock.LossGuard;
-import io.camelredlock.component.internal.monitor.HealthCheckMode;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.WireProtocol;
 import java.util.Map;
@@ -42,14 +41,6 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
             label = "security",
             defaultValue = "false")
     private boolean useGlobalSslContextParameters;
-
-    @Metadata(
-            description =
-                    "readiness reports DOWN after one ttl without a quorum and during shutdown; detailsOnly always reports UP.",
-            label = "health",
-            enums = "readiness,detailsOnly",
-            defaultValue = "readiness")
-    private String healthCheckMode = HealthCheckMode.readiness.name();
 
     @Metadata(
             description =
@@ -142,12 +133,12 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
 
     @Override
     public String getHealthCheckMode() {
-        return healthCheckMode;
+        return configuration.getHealthCheckMode();
     }
 
     /** Sets {@code readiness} or {@code detailsOnly}, also spelled {@code details-only} or {@code DETAILS_ONLY}. */
     public void setHealthCheckMode(String healthCheckMode) {
-        this.healthCheckMode = HealthCheckMode.parse(healthCheckMode).name();
+        configuration.setHealthCheckMode(healthCheckMode);
     }
 
     @Override

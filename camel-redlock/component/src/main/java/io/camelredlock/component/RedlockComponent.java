@@ -3,15 +3,12 @@ package io.camelredlock.component;
 
 import io.camelredlock.component.internal.engine.ComponentOptions;
 import io.camelredlock.component.internal.engine.OptionConfigurer;
-import io.camelredlock.component.internal.lock.AsyncStep;
 import io.camelredlock.component.internal.lock.ComponentEngine;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockFailures;
 import io.camelredlock.component.internal.lock.LossGuard;
 import io.camelredlock.component.internal.lock.ResourceNames;
-import io.camelredlock.component.internal.lock.RouteThreads;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Endpoint;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.spi.Metadata;
@@ -52,8 +49,6 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
             defaultValue = "false")
     private boolean useGlobalSslContextParameters;
 
-    private volatile @Nullable RouteThreads threads;
-
     @Override
     protected Endpoint createEndpoint(String uri, String remaining, Map<String, Object> parameters) throws Exception {
         RedlockEndpoint endpoint = new RedlockEndpoint(uri, this, ResourceNames.ofUri(uri));
@@ -78,20 +73,9 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     }
 
     @Override
-    protected void doStart() throws Exception {
-        super.doStart();
-        threads = RouteThreads.open(getCamelContext(), this, () -> engine.get().timers());
-    }
-
-    @Override
     protected void doStop() throws Exception {
 
         engine.close();
-        RouteThreads open = threads;
-        threads = null;
-        if (open != null) {
-            open.close();
-        }
         super.doStop();
     }
 
@@ -101,23 +85,6 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     ComponentEngine engine() {
         return engine;
-    }
-
-    AsyncStep asyncStep() {
-        return threads().asyncStep();
-    }
-
-    /** Runs route steps on the component's threads. */
-    void onRoute(Runnable steps) {
-        threads().executor().execute(steps);
-    }
-
-    private RouteThreads threads() {
-        RouteThreads open = threads;
-        if (open == null) {
-            throw new RejectedExecutionException("the redlock component is not started");
-        }
-        return open;
     }
 
     public @Nullable RedlockClusterService getClusterService() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.monitor.HealthCheckMode;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.WireProtocol;
@@ -164,6 +165,14 @@ public class RedlockConfiguration {
             label = "advanced",
             javaType = "java.time.Duration")
     private @Nullable Long stepDownMargin;
+
+    @UriParam(
+            description =
+                    "readiness reports DOWN after one ttl without a quorum and during shutdown; detailsOnly always reports UP.",
+            label = "health",
+            enums = "readiness,detailsOnly",
+            defaultValue = "readiness")
+    private String healthCheckMode = HealthCheckMode.readiness.name();
 
     public @Nullable String getNodes() {
         return nodes;
@@ -387,5 +396,13 @@ public class RedlockConfiguration {
 
     public void setStepDownMargin(@Nullable Long stepDownMargin) {
         this.stepDownMargin = stepDownMargin;
+    }
+
+    public String getHealthCheckMode() {
+        return healthCheckMode;
+    }
+
+    public void setHealthCheckMode(String healthCheckMode) {
+        this.healthCheckMode = HealthCheckMode.parse(healthCheckMode).name();
     }
 }

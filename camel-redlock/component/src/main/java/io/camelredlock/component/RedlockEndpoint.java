@@ -128,13 +128,13 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @Override
     public Producer createProducer() {
-        return new RedlockProducer(this, component.locks(), component::asyncStep);
+        return new RedlockProducer(this, component.locks());
     }
 
     @Override
     public Consumer createConsumer(Processor processor) throws Exception {
         RedlockConsumer consumer = new RedlockConsumer(
-                this, processor, changed -> component.engine().watch(resource, changed), component::onRoute);
+                this, processor, changed -> component.engine().watch(resource, changed));
         configureConsumer(consumer);
         return consumer;
     }

@@ -8,7 +8,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.quartz.QuartzComponent;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +84,22 @@ final class IdleLeaderIT extends TwoMembers {
         await().during(Duration.ofMillis(500))
                 .atMost(SOON)
                 .until(() -> a.service.isLeader("orders") && idleRoutes().isEmpty());
+    }
+
+    @Test
+    void resignsIfQuartzIsInStandby() throws Exception {
+        QuartzComponent quartz = a.context.getComponent("quartz", QuartzComponent.class);
+        quartz.setProperties(
+                Map.of("org.quartz.scheduler.instanceName", "standby", "org.quartz.threadPool.threadCount", "1"));
+        a.route(route("master:orders:quartz:work?trigger.repeatInterval=20&trigger.repeatCount=-1", "a"))
+                .start();
+        await().atMost(SOON).until(() -> journal.has("a") && idleRoutes().isEmpty());
+        b.route(underPolicy("b")).start();
+
+        quartz.getScheduler().standby();
+
+        assertThat(idleRoutes()).hasSize(1);
+        await().atMost(SOON.multipliedBy(3)).until(() -> journal.has("b"));
     }
 
     private List<String> idleRoutes() {

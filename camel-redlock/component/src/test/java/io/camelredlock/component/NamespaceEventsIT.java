@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.internal.cluster.NamespaceWatch;
-import io.camelredlock.component.internal.lock.RouteThreads;
+import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.util.Optional;
@@ -83,7 +83,8 @@ final class NamespaceEventsIT extends TwoMembers {
         a.start();
         CompletableFuture<Void> free = new CompletableFuture<>();
         RedlockComponent component = a.context.getComponent("redlock", RedlockComponent.class);
-        IntStream.range(0, RouteThreads.USUAL).forEach(thread -> component.onRoute(free::join));
+        IntStream.range(0, CamelEngine.ROUTE_THREADS)
+                .forEach(thread -> component.engine().get().routes().execute(free::join));
 
         consume("redlock:orders?initialEvent=false");
         a.leading("orders");

@@ -18,8 +18,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheckRegistry;
 import org.apache.camel.health.HealthCheckResultBuilder;
+import org.apache.camel.health.HealthCheckResultStrategy;
 import org.apache.camel.impl.health.AbstractHealthCheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,6 +40,8 @@ final class SpringBootHealthIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    private static final String SHOW_DETAILS = "management.endpoint.health.show-details=";
+
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
@@ -44,7 +49,7 @@ final class SpringBootHealthIT {
 
     @Test
     void redisTroubleFailsOnlyReadiness(RedisNodes nodes) {
-        try (ConfigurableApplicationContext application = start(nodes)) {
+        try (ConfigurableApplicationContext application = start(nodes, SHOW_DETAILS + "always")) {
             await().atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
             await().atMost(PATIENCE).until(() -> get(application, "").body().contains("quorum\":\"true"));
 
@@ -67,7 +72,7 @@ final class SpringBootHealthIT {
                 start(nodes, "camel.cluster.redlock.health-check-mode=detailsOnly")) {
             nodes.forEach(RedisNode::kill);
 
-            await().atMost(PATIENCE).until(() -> get(application, "").body().contains("quorum\":\"false"));
+            await().atMost(PATIENCE).until(() -> get(application, "").body().contains("NO QUORUM"));
             // The default mode fails after one ttl.
             await().during(Duration.ofSeconds(2)).atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
         }
@@ -75,8 +80,10 @@ final class SpringBootHealthIT {
 
     @Test
     void otherChecksStillFailTheOverallHealth(RedisNodes nodes) {
-        try (ConfigurableApplicationContext application = start(nodes)) {
+        try (ConfigurableApplicationContext application = start(nodes, SHOW_DETAILS + "never")) {
             await().atMost(PATIENCE).until(() -> status(application, "") == 200);
+
+            assertThat(get(application, "").body()).doesNotContain("redlock");
 
             HealthCheckRegistry.get(application.getBean(CamelContext.class))
                     .register(new AbstractHealthCheck("app", "stock") {
@@ -110,14 +117,28 @@ final class SpringBootHealthIT {
     }
 
     @Test
-    void withoutProbesTheOverallHealthFails(RedisNodes nodes) {
+    void overallHealthDescribesTheMemberAndStaysUpWithoutProbes(RedisNodes nodes) {
         try (ConfigurableApplicationContext application =
                 start(nodes, "management.endpoint.health.probes.enabled=false")) {
-            await().atMost(PATIENCE).until(() -> status(application, "") == 200);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(JsonParserFactory.getJsonParser()
+                                    .parseMap(get(application, "").body()))
+                            .isEqualTo(Map.of(
+                                    "status",
+                                    "UP",
+                                    "description",
+                                    "redlock: quorum, 3 of 3 nodes vote, reports=leader")));
 
             nodes.forEach(RedisNode::kill);
 
-            await().atMost(PATIENCE).until(() -> status(application, "") == 503);
+            HealthCheck check = HealthCheckRegistry.get(application.getBean(CamelContext.class))
+                    .getCheck("redlock")
+                    .orElseThrow();
+            await().atMost(PATIENCE).until(() -> check.callReadiness().getState() == HealthCheck.State.DOWN);
+            assertThat(status(application, "")).isEqualTo(200);
+            assertThat(get(application, "").body())
+                    .contains("redlock: NO QUORUM")
+                    .doesNotContain("127.0.0.1");
         }
     }
 
@@ -127,7 +148,6 @@ final class SpringBootHealthIT {
                 .properties(
                         "server.port=0",
                         "server.address=127.0.0.1",
-                        "management.endpoint.health.show-details=always",
                         "camel.cluster.redlock.nodes=" + nodes.addresses(),
                         "camel.cluster.redlock.ttl=1s")
                 .run();
@@ -151,6 +171,11 @@ final class SpringBootHealthIT {
 
     @EnableAutoConfiguration
     static class OwnService {
+
+        @Bean
+        HealthCheckResultStrategy ownStrategy() {
+            return (check, options, result) -> result.detail("zone", "a");
+        }
 
         @Bean
         RedlockClusterService cluster(@Value("${own.nodes}") String nodes) {

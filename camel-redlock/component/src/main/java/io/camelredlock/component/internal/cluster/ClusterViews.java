@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.monitor.HealthCheckMode;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.ServiceReport;
 import io.camelredlock.component.internal.routes.ContextWatch;
@@ -84,9 +83,7 @@ public final class ClusterViews implements ContextWatch.Listener {
                 .map(other -> other.member.label())
                 .collect(Collectors.toSet()));
         service.getCamelContext().addLifecycleStrategy(contextWatch);
-        member.monitor()
-                .registerHealthCheck(
-                        member.label(), this::report, () -> HealthCheckMode.parse(service.getHealthCheckMode()));
+        member.monitor().registerHealthCheck(member.label(), this::report, service::getHealthCheckMode);
     }
 
     public void start() {

@@ -4,11 +4,15 @@ package io.camelredlock.component.internal.cluster;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a task after each signal, one run at a time. Signals that arrive during a run cause one more run. Thread-safe.
  */
 final class CoalescingTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CoalescingTask.class);
 
     private final Runnable task;
     private final AtomicInteger signals = new AtomicInteger();
@@ -22,18 +26,13 @@ final class CoalescingTask {
         return signals.get() == 0;
     }
 
-    /**
-     * Requests a run.
-     *
-     * @throws RejectedExecutionException if the executor is closed; a later signal may use another one
-     */
+    /** Requests a run, unless the executor is closed. A later signal may use another executor. */
     void signal(Executor executor) {
         if (signals.getAndIncrement() == 0) {
             try {
                 executor.execute(this::catchUp);
             } catch (RejectedExecutionException closed) {
                 signals.set(0); // otherwise the task would count as running for ever
-                throw closed;
             }
         }
     }
@@ -48,7 +47,11 @@ final class CoalescingTask {
     private void catchUp() {
         int missed = 1;
         while (missed > 0) {
-            task.run();
+            try {
+                task.run();
+            } catch (RuntimeException | Error failure) {
+                LOG.warn("Failed to deliver a leadership event; later events are not affected", failure);
+            }
             missed = signals.addAndGet(-missed);
         }
     }

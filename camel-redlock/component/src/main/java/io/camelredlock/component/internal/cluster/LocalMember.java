@@ -11,8 +11,6 @@ import io.camelredlock.component.internal.monitor.NamespaceReport;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.apache.camel.cluster.CamelClusterService;
 import org.apache.camel.spi.CamelEvent;
@@ -34,7 +32,7 @@ public final class LocalMember {
     private final Consumer<CamelEngine> onOpen;
     private final EngineMonitor monitor;
     private final MemberWatch memberWatch;
-    private final Lock engineLock = new ReentrantLock();
+
     private volatile @Nullable CamelEngine engine;
     private volatile boolean initialized;
     private volatile boolean leaving;
@@ -80,36 +78,23 @@ public final class LocalMember {
         return Optional.ofNullable(engine);
     }
 
-    private CamelEngine openEngine() {
+    private synchronized CamelEngine openEngine() {
         if (!initialized) {
             throw new IllegalStateException("RedlockClusterService is not initialized: start it, or its context");
         }
-        engineLock.lock();
-        try {
-            CamelEngine open = engine;
-            if (open == null) {
-                // Spring Boot sets the global TLS settings after init, so read the options again.
-                open = monitor.open(
-                        options(),
-                        label,
-                        (present, nodes) -> publish(present ? Kind.QUORUM_REGAINED : Kind.QUORUM_LOST, null, nodes));
-                engine = open;
-                onOpen.accept(open);
-            }
-            return open;
-        } finally {
-            engineLock.unlock();
+        CamelEngine open = engine;
+        if (open == null) {
+            // Spring Boot sets the global TLS settings after init, so read the options again.
+            open = monitor.open(options(), label, (kind, nodes) -> publish(kind, null, nodes));
+            engine = open;
+            onOpen.accept(open);
         }
+        return open;
     }
 
-    void close() {
-        engineLock.lock();
-        try {
-            monitor.close();
-            engine = null;
-        } finally {
-            engineLock.unlock();
-        }
+    synchronized void close() {
+        monitor.close();
+        engine = null;
     }
 
     void joinCluster() {

@@ -130,7 +130,6 @@ public final class NamespaceElection {
         LeaderElection current = election;
         if (current == null || engine != open) {
             engine = open;
-            listeners.use(open);
             current = open.redlock().election(namespace(), history);
             member.monitor().meters().watch(namespace(), this::isLeading, history::transitions);
             election = current;

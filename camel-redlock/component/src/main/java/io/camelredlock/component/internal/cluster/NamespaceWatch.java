@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,10 @@ public final class NamespaceWatch {
                 changed.run();
             }
         });
+    }
+
+    Executor routeThreads() {
+        return engine.routes();
     }
 
     public void start() {

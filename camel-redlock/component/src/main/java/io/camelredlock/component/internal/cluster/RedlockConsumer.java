@@ -4,8 +4,7 @@ package io.camelredlock.component.internal.cluster;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockEvent;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.camel.Exchange;
 import org.apache.camel.Message;
@@ -21,21 +20,15 @@ public final class RedlockConsumer extends DefaultConsumer {
 
     private final RedlockEndpoint endpoint;
     private final Function<Runnable, NamespaceWatch> watches;
-    private final Executor routeThreads;
     private final CoalescingTask delivery = new CoalescingTask(this::deliver);
 
     private volatile @Nullable NamespaceWatch watch;
     private volatile @Nullable NamespaceState delivered;
 
-    public RedlockConsumer(
-            RedlockEndpoint endpoint,
-            Processor processor,
-            Function<Runnable, NamespaceWatch> watches,
-            Executor routeThreads) {
+    public RedlockConsumer(RedlockEndpoint endpoint, Processor processor, Function<Runnable, NamespaceWatch> watches) {
         super(endpoint, processor);
         this.endpoint = endpoint;
         this.watches = watches;
-        this.routeThreads = routeThreads;
     }
 
     @Override
@@ -51,10 +44,7 @@ public final class RedlockConsumer extends DefaultConsumer {
 
     @Override
     protected void doStop() throws Exception {
-        NamespaceWatch open = watch;
-        if (open != null) {
-            open.stop();
-        }
+        Optional.ofNullable(watch).ifPresent(NamespaceWatch::stop);
         super.doStop();
     }
 
@@ -65,11 +55,7 @@ public final class RedlockConsumer extends DefaultConsumer {
     }
 
     private void signal() {
-        try {
-            delivery.signal(routeThreads);
-        } catch (RejectedExecutionException stopped) {
-            // The component has stopped.
-        }
+        Optional.ofNullable(watch).ifPresent(open -> delivery.signal(open.routeThreads()));
     }
 
     private void deliver() {

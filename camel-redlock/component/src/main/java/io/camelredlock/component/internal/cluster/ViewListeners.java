@@ -1,18 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
-import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.routes.FollowerReminders;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The listeners of one view. Holds no lock during a callback, so a listener may add or remove listeners there.
@@ -20,24 +15,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class ViewListeners {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ViewListeners.class);
-
     private final AbstractCamelClusterView view;
     private final LocalMember member;
     private final Supplier<LeaderState> state;
     private final List<ViewListener> all = new CopyOnWriteArrayList<>();
     private final AtomicInteger repeats = new AtomicInteger();
-    private volatile @Nullable CamelEngine engine;
 
     ViewListeners(AbstractCamelClusterView view, LocalMember member, Supplier<LeaderState> state) {
         this.view = view;
         this.member = member;
         this.state = state;
-    }
-
-    /** Calls the listeners on this engine's threads from now on. */
-    void use(CamelEngine current) {
-        engine = current;
     }
 
     /**
@@ -64,25 +51,17 @@ public final class ViewListeners {
 
     /** Notifies each listener of the changes that it has not seen. */
     public void changed() {
-        CamelEngine open = engine;
-        try {
-            if (open != null) {
-                all.forEach(listener -> listener.signal(open.listeners()));
-            }
-        } catch (RejectedExecutionException closed) {
-            LOG.debug("Listeners of namespace '{}' are not notified: the engine is closed", view.getNamespace());
-        }
+        member.engineIfOpen().ifPresent(open -> all.forEach(listener -> listener.signal(open.listeners())));
     }
 
     void lost() {
         repeat(); // a running callback reads the view itself, so it may have seen a state other than the recorded one
-        CamelEngine open = engine;
-        if (open != null) {
-            FollowerReminders.schedule(open, () -> {
-                if (!state.get().leads()) {
-                    repeat();
-                }
-            });
+        member.engineIfOpen().ifPresent(open -> FollowerReminders.schedule(open, this::remindFollower));
+    }
+
+    private void remindFollower() {
+        if (!state.get().leads()) {
+            repeat();
         }
     }
 

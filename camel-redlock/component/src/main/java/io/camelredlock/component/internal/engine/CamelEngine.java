@@ -6,8 +6,11 @@ import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.jedis.JedisRedlock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,26 +26,34 @@ import org.slf4j.LoggerFactory;
 /**
  * An engine with thread pools from Camel, shared by all namespaces.
  *
- * <p>Listeners have their own pool: they may block until a route has stopped, which must not delay extensions or
- * callbacks.
+ * <p>Listeners, event notifiers and routes each have their own pool: they may block, which must not delay extensions,
+ * callbacks or each other.
  */
 public final class CamelEngine {
+
+    public static final int ROUTE_THREADS = 32;
 
     private static final Logger LOG = LoggerFactory.getLogger(CamelEngine.class);
     private static final int CALLBACK_THREADS = 4;
     private static final int LISTENER_THREADS = 32;
+    private static final Duration STALL = Duration.ofSeconds(1);
 
     private final ExecutorServiceManager threads;
-    private final ExecutorService callbacks;
-    private final ExecutorService listeners;
+    private final List<ExecutorService> pools = new ArrayList<>();
+    private final Executor listeners;
+    private final Executor events;
+    private final Executor routes;
     private final ScheduledExecutorService timers;
     private final Redlock redlock;
 
     public CamelEngine(CamelContextAware owner, EngineOptions options, Metrics metrics) {
         threads = owner.getCamelContext().getExecutorServiceManager();
-        callbacks = threads.newThreadPool(owner, "RedlockCallbacks", pool(CALLBACK_THREADS));
-        listeners = threads.newThreadPool(owner, "RedlockListeners", pool(LISTENER_THREADS));
         timers = threads.newScheduledThreadPool(owner, "RedlockTimers", pool(1));
+        ExecutorService callbacks = threads.newThreadPool(owner, "RedlockCallbacks", pool(CALLBACK_THREADS));
+        pools.addAll(List.of(timers, callbacks));
+        listeners = executor(owner, "RedlockListeners", LISTENER_THREADS, LISTENER_THREADS);
+        events = executor(owner, "RedlockEvents", 1, 1);
+        routes = executor(owner, "RedlockRoutes", ROUTE_THREADS, Integer.MAX_VALUE);
         redlock = JedisRedlock.connect(
                 options.connection(),
                 options.rules(),
@@ -51,8 +62,14 @@ public final class CamelEngine {
                 metrics);
     }
 
+    private Executor executor(Object owner, String name, int usual, int max) {
+        ExecutorService pool = threads.newCachedThreadPool(owner, name);
+        pools.add(pool);
+        return new GrowingExecutor(usual, max, pool, check -> schedule(STALL, check));
+    }
+
     /** A pool with an unbounded queue, whose threads start on demand and end when idle. */
-    public static ThreadPoolProfile pool(int size) {
+    private static ThreadPoolProfile pool(int size) {
         ThreadPoolProfile profile = new ThreadPoolProfile();
         profile.setPoolSize(size);
         profile.setMaxPoolSize(size);
@@ -80,8 +97,18 @@ public final class CamelEngine {
         return redlock.options().memberId();
     }
 
-    public ExecutorService listeners() {
+    public Executor listeners() {
         return listeners;
+    }
+
+    /** Runs one task at a time, in order. */
+    public Executor events() {
+        return events;
+    }
+
+    /** The threads on which routes resume after a step. A route may block them, even to wait for another route. */
+    public Executor routes() {
+        return routes;
     }
 
     public ScheduledExecutorService timers() {
@@ -113,8 +140,6 @@ public final class CamelEngine {
     /** Releases all leases, waiting at most nodeTimeout, and disconnects. */
     public void close() {
         redlock.close();
-        threads.shutdown(timers);
-        threads.shutdown(listeners);
-        threads.shutdown(callbacks);
+        pools.forEach(threads::shutdown);
     }
 }

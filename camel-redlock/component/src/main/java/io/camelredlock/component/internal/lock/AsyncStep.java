@@ -16,17 +16,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The engine delivers results directly to {@link #threads}, which saves a thread switch per step.
  */
-public final class AsyncStep {
+final class AsyncStep {
 
-    private final Executor routes;
-
-    AsyncStep(Executor routes) {
-        this.routes = routes;
-    }
+    private AsyncStep() {}
 
     /** The executor for results. Any thread may wake a synchronous step. */
-    Executor threads(boolean synchronous) {
-        return synchronous ? Runnable::run : this::onRoute;
+    static Executor threads(boolean synchronous, Executor routes) {
+        return synchronous ? Runnable::run : task -> runOn(routes, task);
     }
 
     /**
@@ -35,25 +31,17 @@ public final class AsyncStep {
      * @param synchronous whether to block this thread until the result arrives
      * @return whether the exchange has resumed on this thread
      */
-    boolean resume(StepResult.Pending pending, Exchange exchange, boolean synchronous, AsyncCallback callback) {
-        if (synchronous) {
-            await(pending, exchange);
-        } else if (!pending.stage().toCompletableFuture().isDone()) {
+    static boolean resume(StepResult.Pending pending, Exchange exchange, boolean synchronous, AsyncCallback callback) {
+        if (!synchronous && !pending.stage().toCompletableFuture().isDone()) {
             CompletionStage<?> unused = pending.stage().whenComplete((result, failure) -> {
                 apply(result, failure, exchange);
                 callback.done(false);
             });
             return false;
-        } else {
-            pending.stage().toCompletableFuture().handle((result, failure) -> apply(result, failure, exchange));
         }
+        await(pending, exchange);
         callback.done(true);
         return true;
-    }
-
-    /** Whether the exchange must stay on its thread. */
-    static boolean isBound(Exchange exchange) {
-        return exchange.isTransacted();
     }
 
     private static void await(StepResult.Pending pending, Exchange exchange) {
@@ -68,7 +56,7 @@ public final class AsyncStep {
         }
     }
 
-    private void onRoute(Runnable task) {
+    private static void runOn(Executor routes, Runnable task) {
         try {
             routes.execute(task);
         } catch (RejectedExecutionException stopped) {
@@ -76,17 +64,16 @@ public final class AsyncStep {
         }
     }
 
-    private static boolean apply(@Nullable StepResult result, @Nullable Throwable failure, Exchange exchange) {
+    private static void apply(@Nullable StepResult result, @Nullable Throwable failure, Exchange exchange) {
         try {
             if (result != null) {
                 result.applyTo(exchange);
             } else if (failure != null) {
                 exchange.setException(cause(failure));
             }
-        } catch (Exception refused) {
+        } catch (Exception | Error refused) {
             exchange.setException(refused);
         }
-        return true;
     }
 
     /** Unwraps the failure of a completion stage. */

@@ -11,15 +11,12 @@ import io.camelredlock.component.internal.engine.EngineOptions;
 import io.camelredlock.component.internal.engine.SharedOptions;
 import io.camelredlock.component.internal.monitor.ComponentReport;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
-import io.camelredlock.component.internal.monitor.HealthCheckMode;
 import io.camelredlock.core.Redlock;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
@@ -36,7 +33,7 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
     private final Function<Supplier<ComponentReport>, Object> mbean;
     private final ComponentLocks locks;
     private final EngineMonitor monitor;
-    private final Lock opening = new ReentrantLock();
+
     private volatile @Nullable ClusterViews shared;
     private volatile @Nullable CamelEngine own;
 
@@ -50,7 +47,7 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
         this.viewsOf = viewsOf;
         this.mbean = mbean;
         this.monitor = new EngineMonitor(component);
-        this.locks = new ComponentLocks(this, failures);
+        this.locks = new ComponentLocks(this, component::isRunAllowed, failures);
     }
 
     public ComponentLocks locks() {
@@ -89,28 +86,20 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
     /** Leaves a shared engine open. */
     public void close() {
         locks.stop();
-        opening.lock();
-        try {
+        synchronized (this) {
             shared = null;
             if (own != null) {
                 own = null;
                 monitor.close();
             }
-        } finally {
-            opening.unlock();
         }
     }
 
-    private CamelEngine choose() {
-        opening.lock();
-        try {
-            if (shared == null && own == null) {
-                Optional.ofNullable(component.getClusterService())
-                        .or(this::onlyService)
-                        .ifPresentOrElse(this::share, this::openOwn);
-            }
-        } finally {
-            opening.unlock();
+    private synchronized CamelEngine choose() {
+        if (shared == null && own == null) {
+            Optional.ofNullable(component.getClusterService())
+                    .or(this::onlyService)
+                    .ifPresentOrElse(this::share, this::openOwn);
         }
         return get();
     }
@@ -120,9 +109,9 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
             throw new RejectedExecutionException("the redlock component is stopped"); // the engine would leak
         }
         CamelEngine engine =
-                monitor.open(EngineOptions.of(component::getConfiguration, component), LABEL, (present, nodes) -> {});
+                monitor.open(EngineOptions.of(component::getConfiguration, component), LABEL, (kind, nodes) -> {});
         own = engine;
-        monitor.registerHealthCheck(LABEL, () -> report(engine), () -> HealthCheckMode.readiness);
+        monitor.registerHealthCheck(LABEL, () -> report(engine), component.getConfiguration()::getHealthCheckMode);
         monitor.registerMBean(mbean.apply(() -> report(engine)), LABEL, "redlock");
     }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.slf4j.Logger;
@@ -32,19 +33,29 @@ public final class ComponentLocks {
     private static final int SWEEP = 1_000;
 
     private final Supplier<CamelEngine> engine;
+    private final BooleanSupplier started;
     private final LockFailures failures;
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     private final Map<Lease, ExchangeLock> held = new ConcurrentHashMap<>();
 
     private final AtomicLong made = new AtomicLong();
 
-    ComponentLocks(Supplier<CamelEngine> engine, LockFailures failures) {
+    ComponentLocks(Supplier<CamelEngine> engine, BooleanSupplier started, LockFailures failures) {
+        this.started = started;
         this.engine = engine;
         this.failures = failures;
     }
 
     LockFailures failures() {
         return failures;
+    }
+
+    /** The executor on which a step receives its result. */
+    Executor resultThreads(boolean synchronous) {
+        if (!started.getAsBoolean()) {
+            throw new RejectedExecutionException("the redlock component is not started");
+        }
+        return AsyncStep.threads(synchronous, engine.get().routes());
     }
 
     public Redlock redlock() {

@@ -6,7 +6,6 @@ import io.camelredlock.component.internal.lock.LockEntries.LockEntry;
 import io.camelredlock.core.LeaseLostException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
@@ -18,19 +17,12 @@ import org.apache.camel.support.processor.DelegateAsyncProcessor;
 public final class LockedBlock extends DelegateAsyncProcessor {
 
     private final ComponentLocks locks;
-    private final Supplier<AsyncStep> asyncSteps;
     private final RedlockPolicy policy;
     private final Expression resource;
 
-    public LockedBlock(
-            ComponentLocks locks,
-            Supplier<AsyncStep> asyncSteps,
-            RedlockPolicy policy,
-            Expression resource,
-            Processor steps) {
+    public LockedBlock(ComponentLocks locks, RedlockPolicy policy, Expression resource, Processor steps) {
         super(steps);
         this.locks = locks;
-        this.asyncSteps = asyncSteps;
         this.policy = policy;
         this.resource = resource;
     }
@@ -43,13 +35,12 @@ public final class LockedBlock extends DelegateAsyncProcessor {
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        boolean synchronous = AsyncStep.isBound(exchange);
+        boolean synchronous = exchange.isTransacted();
         try {
-            AsyncStep asyncStep = asyncSteps.get();
-            LockOperations operations = new LockOperations(locks, policy, asyncStep.threads(synchronous));
+            LockOperations operations = new LockOperations(locks, policy, locks.resultThreads(synchronous));
             List<String> names = ResourceNames.of(resource.evaluate(exchange, Object.class), policy.getSeparator());
             StepResult.Pending pending = operations.acquire(LockCall.acquire(names, policy), exchange);
-            boolean now = asyncStep.resume(pending, exchange, synchronous, sync -> {
+            boolean now = AsyncStep.resume(pending, exchange, synchronous, sync -> {
                 if (!sync) {
                     enter(names, exchange, callback, false);
                 }

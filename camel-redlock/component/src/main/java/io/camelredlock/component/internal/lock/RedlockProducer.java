@@ -5,7 +5,6 @@ import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.core.Redlock;
 import java.util.List;
-import java.util.function.Supplier;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.DefaultAsyncProducer;
@@ -15,13 +14,11 @@ public final class RedlockProducer extends DefaultAsyncProducer {
 
     private final RedlockEndpoint endpoint;
     private final ComponentLocks locks;
-    private final Supplier<AsyncStep> asyncSteps;
 
-    public RedlockProducer(RedlockEndpoint endpoint, ComponentLocks locks, Supplier<AsyncStep> asyncSteps) {
+    public RedlockProducer(RedlockEndpoint endpoint, ComponentLocks locks) {
         super(endpoint);
         this.endpoint = endpoint;
         this.locks = locks;
-        this.asyncSteps = asyncSteps;
     }
 
     /** Rejects options with which every exchange would fail. */
@@ -37,12 +34,11 @@ public final class RedlockProducer extends DefaultAsyncProducer {
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        boolean synchronous = endpoint.isSynchronous() || AsyncStep.isBound(exchange);
+        boolean synchronous = endpoint.isSynchronous() || exchange.isTransacted();
         try {
             LockCall call = LockCall.of(endpoint, exchange);
-            AsyncStep asyncStep = asyncSteps.get();
-            LockOperations operations = new LockOperations(locks, endpoint, asyncStep.threads(synchronous));
-            return asyncStep.resume(operations.begin(call, exchange), exchange, synchronous, callback);
+            LockOperations operations = new LockOperations(locks, endpoint, locks.resultThreads(synchronous));
+            return AsyncStep.resume(operations.begin(call, exchange), exchange, synchronous, callback);
         } catch (LockNotHeldException | RuntimeException refused) {
             exchange.setException(refused);
             callback.done(true);

@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.EngineOptions;
 import io.camelredlock.core.Metrics;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;
 import org.apache.camel.health.HealthCheckRegistry;
 import org.apache.camel.spi.CamelEvent;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens the engine of a cluster service or component, and exposes it as health check, MBeans, meters and events.
@@ -17,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EngineMonitor {
 
-    private record Running(CamelEngine engine, Meters meters, QuorumWatch quorum, EventPublisher events) {}
+    private record Running(CamelEngine engine, Meters meters, QuorumWatch quorum) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(EngineMonitor.class);
 
     private final CamelContextAware owner;
     private final ManagedObjects mbeans = new ManagedObjects();
@@ -29,7 +37,7 @@ public final class EngineMonitor {
     }
 
     /** The owner must not call this concurrently with {@link #close}. The label tags the meters. */
-    public CamelEngine open(EngineOptions options, String label, QuorumWatch.Listener onQuorum) {
+    public CamelEngine open(EngineOptions options, String label, BiConsumer<Kind, String> onQuorum) {
         CamelContext context = owner.getCamelContext();
         boolean hasMicrometer =
                 context.getClassResolver().resolveClass("io.micrometer.core.instrument.MeterRegistry") != null;
@@ -37,14 +45,14 @@ public final class EngineMonitor {
         CamelEngine engine = new CamelEngine(owner, options, meters == Meters.NONE ? Metrics.NONE : meters);
         meters.watch(engine.redlock());
         QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
-        running = new Running(engine, meters, quorum, new EventPublisher(context, owner));
+        running = new Running(engine, meters, quorum);
         quorum.start();
         return engine;
     }
 
     /** Without camel-health there is no registry, and the class of the check must not be loaded. */
     public synchronized void registerHealthCheck(
-            String label, Supplier<? extends EngineReport> report, Supplier<HealthCheckMode> mode) {
+            String label, Supplier<? extends EngineReport> report, Supplier<String> mode) {
         HealthCheckRegistry registry = HealthCheckRegistry.get(owner.getCamelContext());
         if (registry != null && healthCheck == null) {
             RedlockHealthCheck check = new RedlockHealthCheck(label, report, mode, this::isQuorumMissing);
@@ -62,10 +70,21 @@ public final class EngineMonitor {
         return open == null ? Meters.NONE : open.meters();
     }
 
+    /** Delivers events to Camel's event notifiers in order, on another thread, because a notifier may block. */
     public void publish(CamelEvent event) {
-        Running open = running;
-        if (open != null) {
-            open.events().publish(event);
+        try {
+            Optional.ofNullable(running)
+                    .ifPresent(open -> open.engine().events().execute(() -> deliver(event)));
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("Dropped {}: the engine is closed", event, closed);
+        }
+    }
+
+    private void deliver(CamelEvent event) {
+        try {
+            owner.getCamelContext().getManagementStrategy().notify(event);
+        } catch (Exception failure) {
+            LOG.warn("An event notifier failed on {}", event, failure);
         }
     }
 
@@ -91,7 +110,6 @@ public final class EngineMonitor {
         if (open != null) {
             open.engine().close();
             open.meters().close();
-            open.events().close();
             running = null;
         }
     }

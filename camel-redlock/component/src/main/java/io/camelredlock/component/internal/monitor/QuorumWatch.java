@@ -1,27 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 
 /** Checks periodically whether enough nodes can vote, because an idle member sends no commands that would show it. */
-public final class QuorumWatch {
-
-    /** Called when the quorum is lost or regained, with the state of each node. */
-    public interface Listener {
-        void quorumChanged(boolean present, String nodes);
-    }
+final class QuorumWatch {
 
     private static final Duration PERIOD = Duration.ofMillis(250);
 
     private final CamelEngine engine;
-    private final Listener listener;
+    private final BiConsumer<Kind, String> listener;
     private final long checksPerTtl;
     private volatile long failedChecks;
     private boolean everPresent;
     private boolean reportedMissing;
 
-    QuorumWatch(CamelEngine engine, Listener listener) {
+    /** Calls the listener when the quorum is lost or regained, with the state of each node. */
+    QuorumWatch(CamelEngine engine, BiConsumer<Kind, String> listener) {
         this.engine = engine;
         this.listener = listener;
         this.checksPerTtl = Math.max(1, engine.redlock().options().ttl().dividedBy(PERIOD));
@@ -43,7 +41,8 @@ public final class QuorumWatch {
         everPresent |= present;
         if (changed) {
             reportedMissing = !present;
-            listener.quorumChanged(present, engine.redlock().nodeConditions().toString());
+            Kind kind = present ? Kind.QUORUM_REGAINED : Kind.QUORUM_LOST;
+            listener.accept(kind, engine.redlock().nodeConditions().toString());
         }
     }
 }

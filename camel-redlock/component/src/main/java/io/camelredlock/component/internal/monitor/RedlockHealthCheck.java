@@ -12,14 +12,17 @@ import org.apache.camel.impl.health.AbstractHealthCheck;
  */
 final class RedlockHealthCheck extends AbstractHealthCheck {
 
+    /** The Spring Boot starter has a bean of this name, because the overall health there often serves as liveness probe. */
+    private static final String READINESS_ONLY = "redlockFailsOnlyReadiness";
+
     private final Supplier<? extends EngineReport> reports;
-    private final Supplier<HealthCheckMode> mode;
+    private final Supplier<String> mode;
     private final BooleanSupplier quorumMissing;
 
     RedlockHealthCheck(
             String label,
             Supplier<? extends EngineReport> reports,
-            Supplier<HealthCheckMode> mode,
+            Supplier<String> mode,
             BooleanSupplier quorumMissing) {
         super("camel", label.startsWith("redlock") ? label : "redlock-" + label);
         this.reports = reports;
@@ -37,14 +40,17 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
     protected void doCall(HealthCheckResultBuilder builder, Map<String, Object> options) {
         EngineReport report = reports.get();
         builder.details(report.asMap()).up();
-        if (mode.get() == HealthCheckMode.detailsOnly) {
+        if (HealthCheckMode.parse(mode.get()) == HealthCheckMode.detailsOnly) {
             return;
         }
+        boolean spared = options.get(CHECK_KIND) == Kind.ALL
+                && getCamelContext().getRegistry().lookupByName(READINESS_ONLY) != null;
+        State failed = spared ? State.UNKNOWN : State.DOWN;
         if (report.leaving()) {
-            builder.message("the context is about to stop").down();
+            builder.message("the context is about to stop").state(failed);
         } else if (quorumMissing.getAsBoolean()) {
             builder.message("no quorum of nodes, so this member can hold no lock or leadership: " + report.nodes())
-                    .down();
+                    .state(failed);
         }
     }
 }

@@ -85,7 +85,7 @@ public final class Drain {
             if (isConfirmed()) {
                 end(last);
             }
-        } catch (RuntimeException unexpected) {
+        } catch (RuntimeException | Error unexpected) {
             LOG.warn("Cannot check whether the routes have drained; keeping the leadership", unexpected);
         }
         if (!isOver()) {

@@ -7,8 +7,11 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.ServiceStatus;
 import org.apache.camel.StatefulService;
+import org.apache.camel.component.quartz.QuartzComponent;
+import org.apache.camel.component.quartz.QuartzConsumer;
 import org.apache.camel.support.ScheduledPollConsumer;
 import org.jspecify.annotations.Nullable;
+import org.quartz.SchedulerException;
 
 /**
  * Finds the routes that cannot work although their member leads. Camel keeps the leadership in that case.
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class IdleRoutes {
 
     private static final String TIMER_CONSUMER = "org.apache.camel.component.timer.TimerConsumer";
+
+    private static final String QUARTZ_CONSUMER = "org.apache.camel.component.quartz.QuartzConsumer";
 
     private IdleRoutes() {}
 
@@ -50,26 +55,40 @@ public final class IdleRoutes {
             return false;
         }
         if (!NamespaceRoutes.isMaster(route)) {
-            return !wasNeverScheduled(route.getConsumer());
+            return !isUnscheduled(route.getConsumer());
         }
         Object delegate = MasterConsumers.delegate(route.getConsumer());
         return delegate == PrivateFields.UNKNOWN
-                || (delegate instanceof StatefulService consumer
-                        && consumer.isStarted()
-                        && !wasNeverScheduled(consumer));
+                || (delegate instanceof StatefulService consumer && consumer.isStarted() && !isUnscheduled(consumer));
     }
 
     /**
      * Timers and polling consumers report "started" even if nothing will ever trigger them. A lack of exchanges proves
      * nothing: the queue may be empty, or the period long.
      */
-    private static boolean wasNeverScheduled(@Nullable Object consumer) {
+    private static boolean isUnscheduled(@Nullable Object consumer) {
         if (consumer instanceof ScheduledPollConsumer polling) {
             return !polling.isSchedulerStarted() && polling.getCounter() == 0;
+        }
+        if (consumer != null && consumer.getClass().getName().equals(QUARTZ_CONSUMER)) {
+            return Quartz.isInStandby(consumer);
         }
         return consumer != null
                 && Boolean.FALSE.equals(PrivateFields.read(consumer, TIMER_CONSUMER, "configured"))
                 && PrivateFields.read(consumer, TIMER_CONSUMER, "task")
                         instanceof TimerTask; // none if the delay is negative
+    }
+
+    /** A separate class, so that it is loaded only if camel-quartz is present. */
+    private static final class Quartz {
+        static boolean isInStandby(Object consumer) {
+            try {
+                QuartzComponent quartz =
+                        ((QuartzConsumer) consumer).getEndpoint().getComponent();
+                return quartz.getScheduler().isInStandbyMode();
+            } catch (SchedulerException unknown) {
+                return false;
+            }
+        }
     }
 }

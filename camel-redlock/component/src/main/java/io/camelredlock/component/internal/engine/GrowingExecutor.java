@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.lock;
+package io.camelredlock.component.internal.engine;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,13 +13,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the number of concurrent tasks, and doubles the limit when no task finishes for a while. A fixed limit would
  * deadlock when all routes wait for routes that need a thread too. No limit would start one thread per key.
- * Thread-safe.
+ * If the JVM cannot start a thread, the task stays queued and the next check tries again. Thread-safe.
  */
 final class GrowingExecutor implements Executor {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrowingExecutor.class);
 
     private final int usual;
+    private final int max;
     private final Executor threads;
     private final Consumer<Runnable> later;
 
@@ -30,8 +31,9 @@ final class GrowingExecutor implements Executor {
     private boolean watched;
 
     /** {@code later} runs a check after the time that counts as a stall. */
-    GrowingExecutor(int usual, Executor threads, Consumer<Runnable> later) {
+    GrowingExecutor(int usual, int max, Executor threads, Consumer<Runnable> later) {
         this.usual = usual;
+        this.max = max;
         this.allowed = usual;
         this.threads = threads;
         this.later = later;
@@ -39,17 +41,31 @@ final class GrowingExecutor implements Executor {
 
     @Override
     public synchronized void execute(Runnable task) {
-        if (running < allowed) {
-            begin(task);
-        } else {
-            waiting.add(task);
-            watch();
+        waiting.add(task);
+        try {
+            startWaiting();
+        } catch (RejectedExecutionException closed) {
+            waiting.remove(task);
+            throw closed;
         }
     }
 
-    private void begin(Runnable task) {
-        threads.execute(() -> runOneByOne(task));
-        running++;
+    private void startWaiting() {
+        try {
+            while (running < allowed && !waiting.isEmpty()) {
+                Runnable task = waiting.element();
+                threads.execute(() -> runOneByOne(task));
+                running++;
+                waiting.remove();
+            }
+        } catch (Error noThread) {
+            LOG.warn("Cannot start a thread; {} tasks wait for a retry: {}", waiting.size(), noThread.toString());
+        }
+        if (!waiting.isEmpty() && !watched) {
+            long before = ended;
+            later.accept(() -> growIfStalled(before));
+            watched = true;
+        }
     }
 
     private void runOneByOne(Runnable first) {
@@ -58,7 +74,7 @@ final class GrowingExecutor implements Executor {
             try {
                 task.run();
             } catch (RuntimeException | Error failed) {
-                LOG.error("Unhandled failure in a route", failed);
+                LOG.error("Unhandled failure in a route or listener", failed);
             }
             task = next();
         }
@@ -74,29 +90,11 @@ final class GrowingExecutor implements Executor {
         return next;
     }
 
-    private void watch() {
-        if (!watched) {
-            long before = ended;
-            try {
-                later.accept(() -> growIfStalled(before));
-                watched = true;
-            } catch (RejectedExecutionException stopped) {
-                LOG.debug("Cannot add route threads: the engine is closed"); // running threads empty the queue
-            }
-        }
-    }
-
     private synchronized void growIfStalled(long before) {
         watched = false;
-        if (ended == before) {
-            allowed *= 2;
+        if (ended == before && running >= allowed) {
+            allowed = Math.min(2 * allowed, max);
         }
-        while (running < allowed && !waiting.isEmpty()) {
-            begin(waiting.peek());
-            waiting.remove();
-        }
-        if (!waiting.isEmpty()) {
-            watch();
-        }
+        startWaiting();
     }
 }

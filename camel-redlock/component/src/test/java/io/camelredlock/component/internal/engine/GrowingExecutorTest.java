@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.lock;
+package io.camelredlock.component.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,7 +17,7 @@ final class GrowingExecutorTest {
     private final Queue<Runnable> threads = new ArrayDeque<>();
     private final Queue<Runnable> checks = new ArrayDeque<>();
     private final List<Integer> done = new ArrayList<>();
-    private final GrowingExecutor executor = new GrowingExecutor(2, threads::add, checks::add);
+    private final GrowingExecutor executor = new GrowingExecutor(2, 8, threads::add, checks::add);
 
     private void add(int tasks) {
         for (int number = 1; number <= tasks; number++) {
@@ -45,6 +45,8 @@ final class GrowingExecutorTest {
         checks.remove().run();
 
         assertThat(threads).hasSize(8);
+        checks.remove().run();
+        assertThat(threads).as("the maximum").hasSize(8);
     }
 
     @Test
@@ -86,6 +88,7 @@ final class GrowingExecutorTest {
     @Test
     void whoeverComesWhenThereAreNoThreadsIsTold() {
         GrowingExecutor closed = new GrowingExecutor(
+                1,
                 1,
                 task -> {
                     throw new RejectedExecutionException("closed");

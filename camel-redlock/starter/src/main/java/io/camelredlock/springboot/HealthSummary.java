@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import io.camelredlock.component.RedlockClusterService;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.health.HealthCheckRegistry;
+
+/** Describes each engine in one line. Anybody may read the line, so it names no hosts, members or errors. */
+final class HealthSummary {
+
+    private HealthSummary() {}
+
+    static Stream<String> of(CamelContext context) {
+        HealthCheckRegistry registry = HealthCheckRegistry.get(context);
+        if (registry == null) {
+            return Stream.empty();
+        }
+        return registry.stream()
+                .filter(check -> check.getClass().getName().startsWith(RedlockClusterService.class.getPackageName()))
+                .filter(check -> check.isEnabled() && !registry.isExcluded(check))
+                .map(check -> check.getId() + ": " + describe(check.call().getDetails()));
+    }
+
+    private static String describe(Map<String, Object> details) {
+        StringJoiner line = new StringJoiner(", ");
+        line.add(Boolean.TRUE.equals(details.get("quorum")) ? "quorum" : "NO QUORUM");
+        Map<?, ?> nodes = (Map<?, ?>) details.getOrDefault("nodes", Map.of());
+        long voting = nodes.values().stream()
+                .filter(state -> state.toString().startsWith("ok"))
+                .count();
+        line.add(voting + " of " + nodes.size() + " nodes vote");
+        for (Object each : (List<?>) details.getOrDefault("namespaces", List.of())) {
+            Map<?, ?> namespace = (Map<?, ?>) each;
+            line.add(namespace.get("namespace") + "=" + namespace.get("role"));
+        }
+        return line.toString();
+    }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.NativeDetector;
+
+/**
+ * Adjusts the group behind {@code /actuator/health}, for which Spring Boot has no properties. It uses proxies and reflection because Spring
+ * Boot 3 and 4 have the types in different packages.
+ */
+record OverallHealthGroup(Supplier<Stream<String>> summaries) implements BeanPostProcessor {
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        // A native executable cannot define proxies at run time.
+        if (!name.equals("healthEndpointGroups") || NativeDetector.inNativeImage()) {
+            return bean;
+        }
+        return intercept(bean, "getPrimary", call -> withSummaries(withoutReadiness(call.proceed())));
+    }
+
+    /** Camel's overall indicator still reports all other readiness checks. */
+    private static Object withoutReadiness(@Nullable Object group) {
+        return intercept(
+                group,
+                "isMember",
+                call -> "camelReadinessState".equals(call.getArguments()[0]) ? false : call.proceed());
+    }
+
+    /** Spring Boot shows the details of all indicators or of none, but it always shows the description of the overall status. */
+    private Object withSummaries(Object group) {
+        MethodInterceptor describe = call -> described(Objects.requireNonNull(call.proceed()));
+        return intercept(
+                group, "getStatusAggregator", call -> intercept(call.proceed(), "getAggregateStatus", describe));
+    }
+
+    private Object described(Object status) throws ReflectiveOperationException {
+        Class<?> type = status.getClass();
+        String present = (String) type.getMethod("getDescription").invoke(status);
+        // The status of a composite indicator has passed through here already.
+        String description = Stream.concat(Stream.of(present.split("; ")), summaries.get())
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return type.getConstructor(String.class, String.class).newInstance(status.toString(), description);
+    }
+
+    private static Object intercept(@Nullable Object target, String method, MethodInterceptor replacement) {
+        ProxyFactory proxy = new ProxyFactory(Objects.requireNonNull(target));
+        proxy.addAdvice((MethodInterceptor)
+                call -> call.getMethod().getName().equals(method) ? replacement.invoke(call) : call.proceed());
+        return proxy.getProxy(target.getClass().getClassLoader());
+    }
+}
