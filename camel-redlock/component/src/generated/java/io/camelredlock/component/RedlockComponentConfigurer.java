@@ -52,6 +52,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "driftFactor": getOrCreateConfiguration(target).setDriftFactor(property(camelContext, double.class, value)); return true;
         case "extendperiod":
         case "extendPeriod": getOrCreateConfiguration(target).setExtendPeriod(property(camelContext, java.lang.Long.class, value)); return true;
+        case "healthcheckmode":
+        case "healthCheckMode": getOrCreateConfiguration(target).setHealthCheckMode(property(camelContext, java.lang.String.class, value)); return true;
         case "keyprefix":
         case "keyPrefix": getOrCreateConfiguration(target).setKeyPrefix(property(camelContext, java.lang.String.class, value)); return true;
         case "lazystartproducer":
@@ -118,6 +120,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "driftFactor": return double.class;
         case "extendperiod":
         case "extendPeriod": return java.lang.Long.class;
+        case "healthcheckmode":
+        case "healthCheckMode": return java.lang.String.class;
         case "keyprefix":
         case "keyPrefix": return java.lang.String.class;
         case "lazystartproducer":
@@ -185,6 +189,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "driftFactor": return getOrCreateConfiguration(target).getDriftFactor();
         case "extendperiod":
         case "extendPeriod": return getOrCreateConfiguration(target).getExtendPeriod();
+        case "healthcheckmode":
+        case "healthCheckMode": return getOrCreateConfiguration(target).getHealthCheckMode();
         case "keyprefix":
         case "keyPrefix": return getOrCreateConfiguration(target).getKeyPrefix();
         case "lazystartproducer":

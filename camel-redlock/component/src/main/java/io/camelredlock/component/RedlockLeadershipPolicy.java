@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.routes.NamespacePolicy;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,20 +72,16 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         Guard guard = guards.get(route.getRouteId());
         OptionalLong token = guard == null ? OptionalLong.empty() : guard.tokenFor(exchange);
         if (token.isEmpty()) {
-            refuse(exchange, route, guard);
+            String of = guard == null ? "unknown" : guard.namespace();
+            // The exception alone would let the first step run, and the stop alone would look like success.
+            exchange.setException(new LeadershipLostException(of, route.getRouteId()));
+            exchange.setRouteStop(true);
             return;
         }
         exchange.setProperty(RedlockConstants.FENCING_TOKEN, token.getAsLong());
         if (header) {
             exchange.getMessage().setHeader(RedlockConstants.FENCING_TOKEN, token.getAsLong());
         }
-    }
-
-    /** The exception alone would let the first step run, the stop alone would look like success. */
-    private static void refuse(Exchange exchange, Route route, @Nullable Guard guard) {
-        String of = guard == null ? "unknown" : guard.namespace();
-        exchange.setException(new LeadershipLostException(of, route.getRouteId()));
-        exchange.setRouteStop(true);
     }
 
     private String findNamespace(Route route) {
@@ -150,28 +147,21 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
     /** The namespace of a route, and whether its consumer stops when the leadership ends. */
     private record Guard(ClusterViews views, String namespace, boolean stops) {
 
-        OptionalLong tokenFor(Exchange exchange) {
-            return views.peek(namespace)
-                    .map(election -> tokenFor(exchange, election))
-                    .orElse(OptionalLong.empty());
-        }
-
         /**
          * A draining leadership still admits exchanges from consumers that are stopping, and exchanges that started
          * under it in another route.
          */
-        private OptionalLong tokenFor(Exchange exchange, NamespaceElection election) {
-            OptionalLong token = election.fencingToken();
-            boolean allowed = election.isLeading()
+        OptionalLong tokenFor(Exchange exchange) {
+            Optional<NamespaceElection> election = views.peek(namespace);
+            OptionalLong token = election.map(NamespaceElection::fencingToken).orElse(OptionalLong.empty());
+            if (token.isEmpty()
+                    || election.get().isLeading()
                     || stops
-                    || views.member().isLeaving()
-                    || tokenOf(exchange).equals(token);
-            return allowed ? token : OptionalLong.empty();
-        }
-
-        private static OptionalLong tokenOf(Exchange exchange) {
-            Long token = exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class);
-            return token == null ? OptionalLong.empty() : OptionalLong.of(token);
+                    || views.member().isLeaving()) {
+                return token;
+            }
+            Long carried = exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class);
+            return carried != null && carried == token.getAsLong() ? token : OptionalLong.empty();
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import java.util.Map;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.spi.annotations.SendDynamic;
@@ -37,17 +38,18 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
             throw new IllegalArgumentException(
                     "cannot separate the key from the options in " + uri + ", evaluated from " + originalUri);
         }
-        return new Split(uri, originalUri, uri.substring(begin, uri.length() - options.length()), options);
+        String key = uri.substring(begin, uri.length() - options.length());
+        return new DynamicAwareEntry(uri, originalUri, Map.of("key", key, "options", options), null);
     }
 
     @Override
     public String resolveStaticUri(Exchange exchange, DynamicAwareEntry entry) {
-        return getScheme() + ":" + SHARED + ((Split) entry).options;
+        return getScheme() + ":" + SHARED + entry.getProperties().get("options");
     }
 
     @Override
     public Processor createPreProcessor(Exchange exchange, DynamicAwareEntry entry) {
-        String key = ((Split) entry).key;
+        Object key = entry.getProperties().get("key");
         return sent -> sent.getMessage().setHeader(RedlockConstants.OVERRIDE_RESOURCE, key);
     }
 
@@ -90,18 +92,6 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
                             .createExpression(options)
                             .evaluate(exchange, String.class)
                     : options;
-        }
-    }
-
-    private static final class Split extends DynamicAwareEntry {
-
-        private final String key;
-        private final String options;
-
-        Split(String uri, String originalUri, String key, String options) {
-            super(uri, originalUri, null, null);
-            this.key = key;
-            this.options = options;
         }
     }
 }

@@ -133,6 +133,10 @@ final class ComponentEngineIT {
         await().atMost(LockContext.TTL.plus(LockContext.SOON))
                 .until(() -> check().call().getState() == State.DOWN);
         assertThat(check().call().getMessage().orElseThrow()).contains("no quorum", "not connected");
+
+        component().getConfiguration().setHealthCheckMode("detailsOnly");
+        assertThat(check().call().getState()).isEqualTo(State.UP);
+        component().getConfiguration().setHealthCheckMode("readiness");
     }
 
     @Test

@@ -42,7 +42,7 @@ final class DrainTest {
 
             Drain drain = new Drain(
                     List.of(WatchedRoute.stopping(context.getRoute("work"))), () -> true, () -> forced.complete(null));
-            drain.start(timers);
+            drain.poll(timers);
             context.getRouteController().stopRoute("work", 1, TimeUnit.SECONDS);
             context.removeRoute("work");
             removed.complete(null);

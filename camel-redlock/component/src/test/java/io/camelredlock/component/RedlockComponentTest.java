@@ -218,7 +218,7 @@ final class RedlockComponentTest {
 
     static List<Arguments> badExchanges() {
         return List.of(
-                bad(RedlockConstants.OVERRIDE_OPERATION, "lock", "none of"),
+                bad(RedlockConstants.OVERRIDE_OPERATION, "lock", "must be one of"),
                 bad(RedlockConstants.OVERRIDE_RESOURCE, " ", "blank"),
                 bad(RedlockConstants.OVERRIDE_RESOURCE, List.of(), "no name"),
                 bad(RedlockConstants.OVERRIDE_RESOURCE, List.of("a", ""), "blank name"),

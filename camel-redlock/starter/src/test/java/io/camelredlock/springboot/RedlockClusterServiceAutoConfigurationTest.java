@@ -68,7 +68,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379")
                 .run(context -> assertThat(context.getBean(RedlockClusterService.class))
                         .usingRecursiveComparison()
-                        .comparingOnlyFields("configuration", "resignWhenIdle", "healthCheckMode")
+                        .comparingOnlyFields("configuration", "resignWhenIdle")
                         .isEqualTo(defaults));
     }
 

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
 import org.apache.camel.ServiceStatus;
 
 /**
@@ -114,9 +115,11 @@ public final class ClusterViews implements ContextWatch.Listener {
         Optional<CamelEngine> engine = member.engineIfOpen();
         if (engine.isPresent() && !member.isLeaving()) {
             member.beginLeaving();
-            InflightMasterExchanges inflight = InflightMasterExchanges.suspendConsumers(service.getCamelContext());
+            CamelContext context = service.getCamelContext();
+            InflightMasterExchanges inflight = new InflightMasterExchanges(context.getShutdownStrategy());
+            inflight.suspendConsumers(context);
             elections.values().forEach(NamespaceElection::leaveWithContext);
-            inflight.await(service.getCamelContext(), engine.get().timers());
+            inflight.await(context, engine.get().timers());
         }
     }
 

@@ -248,7 +248,7 @@ public final class NamespaceElection {
         drain = next;
         releaseAfter.accept(next.drained());
         if (running.isEmpty()) {
-            next.start(member.engine().timers());
+            next.poll(member.engine().timers());
         }
     }
 

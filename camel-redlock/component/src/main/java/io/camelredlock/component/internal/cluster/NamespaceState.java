@@ -36,18 +36,15 @@ public record NamespaceState(
 
     /** Returns the events that lead to the next state, endings before beginnings. */
     List<Change> changesTo(NamespaceState next) {
+        boolean sameTerm = leads == next.leads && fencingToken.equals(next.fencingToken);
         return Stream.of(
-                        when(leads && !isSameTerm(next), RedlockEvent.lost, Optional.of(local)),
+                        when(leads && !sameTerm, RedlockEvent.lost, Optional.of(local)),
                         when(!leader.equals(next.leader), RedlockEvent.leaderChanged, next.leader),
-                        when(next.leads && !isSameTerm(next), RedlockEvent.gained, Optional.of(local)),
+                        when(next.leads && !sameTerm, RedlockEvent.gained, Optional.of(local)),
                         missing(next.others, others, RedlockEvent.memberLeft),
                         missing(others, next.others, RedlockEvent.memberJoined))
                 .flatMap(changes -> changes)
                 .toList();
-    }
-
-    private boolean isSameTerm(NamespaceState next) {
-        return leads == next.leads && fencingToken.equals(next.fencingToken);
     }
 
     private static Stream<Change> when(boolean happened, RedlockEvent event, Optional<String> member) {

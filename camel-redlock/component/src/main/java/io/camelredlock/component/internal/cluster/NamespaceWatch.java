@@ -72,33 +72,21 @@ public final class NamespaceWatch {
     }
 
     public NamespaceState state() {
-        Optional<NamespaceElection> election =
-                views == null ? Optional.empty() : views.peek(namespace).filter(NamespaceWatch::isActive);
-        return election.map(this::seenBy)
-                .orElseGet(() -> new NamespaceState(
-                        engine.memberId(), false, observed.leader(), OptionalLong.empty(), others()));
+        LeaderState state = Optional.ofNullable(views)
+                .flatMap(all -> all.peek(namespace))
+                .filter(NamespaceWatch::isActive)
+                .map(NamespaceElection::state)
+                .orElse(new LeaderState(false, "", 0));
+        // A new election does not know the leader yet.
+        Optional<String> leader = state.leader().isEmpty() ? observed.leader() : Optional.of(state.leader());
+        OptionalLong token = state.leads() ? OptionalLong.of(state.fencingToken()) : OptionalLong.empty();
+        Set<String> others = new HashSet<>(engine.redlock().membership().members());
+        others.remove(engine.memberId());
+        return new NamespaceState(engine.memberId(), state.leads(), leader, token, others);
     }
 
     /** A view can lead before Camel marks it as started, and no event follows that mark. */
     private static boolean isActive(NamespaceElection election) {
         return election.view().isStarted() || election.isLeading();
-    }
-
-    private Set<String> others() {
-        Set<String> others = new HashSet<>(engine.redlock().membership().members());
-        others.remove(engine.memberId());
-        return others;
-    }
-
-    private NamespaceState seenBy(NamespaceElection election) {
-        LeaderState state = election.state();
-        return new NamespaceState(
-                engine.memberId(),
-                state.leads(),
-                Optional.of(state.leader())
-                        .filter(id -> !id.isEmpty())
-                        .or(observed::leader), // a new election does not know the leader yet
-                state.leads() ? OptionalLong.of(state.fencingToken()) : OptionalLong.empty(),
-                others());
     }
 }

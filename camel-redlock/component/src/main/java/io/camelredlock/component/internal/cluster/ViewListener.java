@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.cluster;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.cluster.CamelClusterMember;
@@ -47,18 +46,9 @@ final class ViewListener {
         removed = true;
     }
 
-    /** Whether the listener has seen all changes and has returned. */
-    boolean isSettled() {
-        return delivery.isSettled();
-    }
-
-    void signal(Executor executor) {
-        delivery.signal(executor);
-    }
-
-    /** Registers the listener and calls it on this thread. */
-    void notifyNow(Runnable register) {
-        delivery.runNow(register);
+    /** The task that calls the listener. */
+    CoalescingTask delivery() {
+        return delivery;
     }
 
     private void deliver() {
@@ -97,10 +87,7 @@ final class ViewListener {
         try {
             call.run();
         } catch (RuntimeException | Error failure) {
-            LOG.warn(
-                    "A listener of namespace '{}' failed; other listeners are not affected",
-                    view.getNamespace(),
-                    failure);
+            LOG.warn("A listener of namespace '{}' failed; the others are not affected", view.getNamespace(), failure);
         }
     }
 

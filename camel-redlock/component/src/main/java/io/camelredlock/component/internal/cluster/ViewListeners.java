@@ -35,7 +35,7 @@ public final class ViewListeners {
         ViewListener added =
                 new ViewListener(view, listener, member, () -> new ViewListener.Update(state.get(), repeats.get()));
         if (view.isRunAllowed()) {
-            added.notifyNow(() -> all.add(added));
+            added.delivery().runNow(() -> all.add(added));
         } else {
             all.add(added);
             if (view.isRunAllowed()) {
@@ -51,7 +51,8 @@ public final class ViewListeners {
 
     /** Notifies each listener of the changes that it has not seen. */
     public void changed() {
-        member.engineIfOpen().ifPresent(open -> all.forEach(listener -> listener.signal(open.listeners())));
+        member.engineIfOpen()
+                .ifPresent(open -> all.forEach(listener -> listener.delivery().signal(open.listeners())));
     }
 
     void lost() {
@@ -67,7 +68,7 @@ public final class ViewListeners {
 
     /** Whether all listeners have seen all changes and have returned. */
     boolean areSettled() {
-        return all.stream().allMatch(ViewListener::isSettled);
+        return all.stream().map(ViewListener::delivery).allMatch(CoalescingTask::isSettled);
     }
 
     private void repeat() {

@@ -3,9 +3,9 @@ package io.camelredlock.component.internal.engine;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConfiguration;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.camel.CamelContext;
@@ -94,10 +94,8 @@ public final class BeanOptions implements PropertyConfigurer, PropertyConfigurer
         boolean nested = !method.getDeclaringClass().isAssignableFrom(bean);
         try {
             return method.invoke(nested ? getOptionValue(target, "configuration", true) : target, arguments);
-        } catch (InvocationTargetException refused) {
-            throw RuntimeCamelException.wrapRuntimeException(refused.getCause());
-        } catch (IllegalAccessException impossible) {
-            throw new IllegalStateException(method + " is not public", impossible);
+        } catch (ReflectiveOperationException failed) {
+            throw RuntimeCamelException.wrapRuntimeException(Objects.requireNonNullElse(failed.getCause(), failed));
         }
     }
 }

@@ -1,14 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import static java.time.temporal.ChronoUnit.DAYS;
+import static java.time.temporal.ChronoUnit.HOURS;
+import static java.time.temporal.ChronoUnit.MICROS;
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.time.temporal.ChronoUnit.MINUTES;
+import static java.time.temporal.ChronoUnit.NANOS;
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
-import java.util.Comparator;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Parses durations. Camel's own parser ignores unknown units, so it reads {@code 5S} as zero. */
 public final class Durations {
@@ -16,9 +23,7 @@ public final class Durations {
     private static final String FORMS =
             "give milliseconds (5000), numbers with units (5s, 500ms, 1h30m) or ISO 8601 (PT5S)";
 
-    private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
-
-    private static final Pattern MILLIS = Pattern.compile("[+-]?\\d+");
+    private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+");
 
     /** Numbers with units, from days to nanoseconds. */
     private static final Pattern UNITS = Pattern.compile(
@@ -26,8 +31,7 @@ public final class Durations {
                     + unit("ms|millis(?:econds)?") + unit("us") + unit("ns"),
             Pattern.CASE_INSENSITIVE);
 
-    private static final List<TimeUnit> UNIT_ORDER =
-            Stream.of(TimeUnit.values()).sorted(Comparator.reverseOrder()).toList();
+    private static final List<ChronoUnit> UNIT_ORDER = List.of(DAYS, HOURS, MINUTES, SECONDS, MILLIS, MICROS, NANOS);
 
     private Durations() {}
 
@@ -44,10 +48,11 @@ public final class Durations {
         String text = value.strip();
         Matcher units = UNITS.matcher(text);
         try {
-            if (MILLIS.matcher(text).matches()) {
+            if (NUMBER.matcher(text).matches()) {
                 return Duration.ofMillis(Long.parseLong(text));
             }
-            return units.matches() ? sum(units) : inMillis(Duration.parse(text));
+            // TimeUnit clamps a duration to the range of a long.
+            return units.matches() ? sum(units) : Duration.ofMillis(MILLISECONDS.convert(Duration.parse(text)));
         } catch (DateTimeParseException | ArithmeticException | NumberFormatException unreadable) {
             throw new IllegalArgumentException(option + ": '" + value + "' is not a duration: " + FORMS, unreadable);
         }
@@ -57,18 +62,8 @@ public final class Durations {
         Duration sum = Duration.ZERO;
         for (int unit = 0; unit < UNIT_ORDER.size(); unit++) {
             String number = units.group(unit + 2);
-            sum = sum.plus(
-                    number == null ? 0 : Long.parseLong(number),
-                    UNIT_ORDER.get(unit).toChronoUnit());
+            sum = sum.plus(number == null ? 0 : Long.parseLong(number), UNIT_ORDER.get(unit));
         }
         return Duration.ofMillis(units.group(1).equals("-") ? -sum.toMillis() : sum.toMillis());
-    }
-
-    /** Clamps a duration to the range of a {@code long} of milliseconds. */
-    static Duration inMillis(Duration duration) {
-        if (duration.compareTo(LONGEST) > 0) {
-            return LONGEST;
-        }
-        return duration.compareTo(LONGEST.negated()) < 0 ? LONGEST.negated() : duration;
     }
 }

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.engine;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.GeneratedPropertyConfigurer;
 import org.apache.camel.spi.PropertyConfigurer;
@@ -46,7 +47,7 @@ public class OptionConfigurer extends PropertyConfigurerSupport
             }
             converted = OptionValues.parse(name, text, type);
         } else if (type != null && OptionValues.isDuration(type) && value instanceof Duration duration) {
-            converted = Durations.inMillis(duration).toMillis();
+            converted = TimeUnit.MILLISECONDS.convert(duration);
         }
         return setters.configure(context, target, name, converted, ignoreCase);
     }

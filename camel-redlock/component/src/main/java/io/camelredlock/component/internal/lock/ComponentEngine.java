@@ -12,8 +12,7 @@ import io.camelredlock.component.internal.engine.SharedOptions;
 import io.camelredlock.component.internal.monitor.ComponentReport;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.core.Redlock;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -117,8 +116,7 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
 
     private Optional<RedlockClusterService> onlyService() {
         CamelContext context = component.getCamelContext();
-        Set<RedlockClusterService> found = Collections.newSetFromMap(new IdentityHashMap<>());
-        found.addAll(context.hasServices(RedlockClusterService.class));
+        Set<RedlockClusterService> found = new HashSet<>(context.hasServices(RedlockClusterService.class));
         found.addAll(context.getRegistry().findByType(RedlockClusterService.class));
         if (found.size() > 1 && component.getConfiguration().getNodes() == null) {
             throw new IllegalArgumentException("there are " + found.size()

@@ -2,10 +2,10 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.lock.ExchangeLock.Terms;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,11 +71,8 @@ public final class ComponentLocks {
     }
 
     ExchangeLock register(Lease lease, LockSettings settings) {
-        ExchangeLock lock = new ExchangeLock(
-                lease,
-                new ExchangeLock.Terms(settings.getScope(), settings.getOnLost(), minimum(settings.getMinHold())),
-                engine,
-                () -> held.remove(lease));
+        Terms terms = new Terms(settings.getScope(), settings.getOnLost(), minimum(settings.getMinHold()));
+        ExchangeLock lock = new ExchangeLock(lease, terms, engine, () -> held.remove(lease));
         held.put(lease, lock);
         if (made.incrementAndGet() % SWEEP == 0) {
             held.values().removeIf(ExchangeLock::isReleasedElsewhere);
@@ -100,7 +97,7 @@ public final class ComponentLocks {
 
     /** Wraps a lease that another part of the process has put into the exchange. */
     ExchangeLock passed(Lease lease) {
-        return new ExchangeLock(lease, ExchangeLock.Terms.PASSED, engine, () -> held.remove(lease));
+        return new ExchangeLock(lease, Terms.PASSED, engine, () -> held.remove(lease));
     }
 
     boolean sharesEngineWith(ExchangeLock lock) {
@@ -122,15 +119,6 @@ public final class ComponentLocks {
         CompletionStage<?> unused = lease.releaseAsync();
     }
 
-    /** Turns the lease into a hand-over string. If that fails, the exchange keeps the lock. */
-    CompletionStage<String> handOver(ExchangeLock lock, Duration ttl) {
-        return lock.lease().handoverAsync(ttl).thenApply(text -> {
-            lock.handedOver();
-            held.remove(lock.lease());
-            return text;
-        });
-    }
-
     public int held() {
         return held.size();
     }
@@ -147,10 +135,5 @@ public final class ComponentLocks {
         }
         held.values().forEach(ExchangeLock::abandon);
         held.clear();
-    }
-
-    /** The failure of a step that was waiting when the component stopped. */
-    static RejectedExecutionException stopped(List<String> resources) {
-        return new RejectedExecutionException("stopped while waiting for lock " + resources);
     }
 }

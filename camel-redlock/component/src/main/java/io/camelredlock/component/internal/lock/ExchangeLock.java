@@ -10,6 +10,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Release;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -98,22 +99,8 @@ final class ExchangeLock {
         return holder.apply(asking);
     }
 
-    void enter(LockEntry entry) {
-        entries.enter(entry);
-    }
-
-    boolean isLastEntry() {
-        return entries.count() <= 1;
-    }
-
-    /** Returns whether that was the last entry. */
-    boolean leave(LockEntry entry) {
-        return entries.leave(entry);
-    }
-
-    /** Removes the entries of a finished route, and returns whether they were the last. */
-    boolean endEntries(LockEntry entry) {
-        return entries.end(entry);
+    LockEntries entries() {
+        return entries;
     }
 
     boolean isWithinMinHold() {
@@ -146,8 +133,13 @@ final class ExchangeLock {
         }
     }
 
-    void handedOver() {
-        ended = true;
+    /** Turns the lease into a hand-over string. If that fails, the exchange keeps the lock. */
+    CompletionStage<String> handOver(Duration ttl) {
+        return lease.handoverAsync(ttl).thenApply(text -> {
+            ended = true;
+            onReleased.run();
+            return text;
+        });
     }
 
     /** Lets the lease expire. */
@@ -158,7 +150,14 @@ final class ExchangeLock {
 
     /** The exception for an exchange; empty if the lease is valid or released, or if the route ignores losses. */
     Optional<LeaseLostException> loss() {
-        return terms.onLost() == OnLost.fail && isLost() ? lossException() : Optional.empty();
+        try {
+            if (terms.onLost() == OnLost.fail && isLost()) {
+                AbortSignal.of(lease).throwIfAborted();
+            }
+            return Optional.empty();
+        } catch (LeaseLostException lost) {
+            return Optional.of(lost);
+        }
     }
 
     boolean isLost() {
@@ -168,14 +167,5 @@ final class ExchangeLock {
 
     private static boolean isUnwanted(Loss loss) {
         return loss.reason() != Loss.Reason.RELEASED && loss.reason() != Loss.Reason.HANDED_OVER;
-    }
-
-    private Optional<LeaseLostException> lossException() {
-        try {
-            AbortSignal.of(lease).throwIfAborted();
-            return Optional.empty();
-        } catch (LeaseLostException lost) {
-            return Optional.of(lost);
-        }
     }
 }

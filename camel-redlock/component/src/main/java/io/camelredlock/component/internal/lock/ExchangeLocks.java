@@ -30,7 +30,7 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
 
     private static final String PROPERTY = "CamelRedlockHolds";
 
-    private final List<ExchangeLock> held = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<ExchangeLock> held = new CopyOnWriteArrayList<>();
     private final String exchangeId;
     private final @Nullable ExchangeLocks outer;
     private volatile boolean sequentialParts;
@@ -48,23 +48,21 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
     /** Gives a new lock to the exchange. */
     static void add(ExchangeLock lock, Exchange exchange) {
         if (!lock.isManual()) {
-            lock.enter(LockEntry.of(exchange));
+            lock.entries().enter(LockEntry.of(exchange));
         }
         lock.heldBy(keep(lock, exchange)::describe);
     }
 
     /** Re-enters a lock that the exchange holds or was passed. */
     static void enter(ExchangeLock lock, Exchange exchange) {
-        lock.enter(LockEntry.of(exchange));
+        lock.entries().enter(LockEntry.of(exchange));
         ExchangeLocks unused = keep(lock, exchange);
     }
 
     private static ExchangeLocks keep(ExchangeLock lock, Exchange exchange) {
         ExchangeLocks own = of(exchange);
         ExchangeLocks kept = own == null ? begin(exchange) : own;
-        if (!kept.held.contains(lock)) {
-            kept.held.add(lock);
-        }
+        kept.held.addIfAbsent(lock);
         exchange.setProperty(RedlockConstants.LEASE, lock.lease());
         return kept;
     }
@@ -80,7 +78,7 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
     /** Sequential parts store their locks in the parent exchange, so that the next part can re-enter them. */
     private boolean isKeptBy(Exchange exchange) {
         return exchangeId.equals(exchange.getExchangeId())
-                || sequentialParts && exchangeId.equals(exchange.getProperty(ExchangePropertyKey.CORRELATION_ID));
+                || (sequentialParts && exchangeId.equals(exchange.getProperty(ExchangePropertyKey.CORRELATION_ID)));
     }
 
     /** Called before parts that share the unit of work, and with {@code false} after them. */
@@ -229,7 +227,9 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
     @Override
     public void onAfterRoute(Route route, Exchange exchange) {
         LockEntry over = LockEntry.of(exchange, route);
-        held.stream().filter(lock -> lock.endEntries(over) && lock.isManual()).forEach(ExchangeLock::release);
+        held.stream()
+                .filter(lock -> lock.entries().end(over) && lock.isManual())
+                .forEach(ExchangeLock::release);
     }
 
     /** Ended locks stay in the list, so that running copies can see that they are unprotected. */

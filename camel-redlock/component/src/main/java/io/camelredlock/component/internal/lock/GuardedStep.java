@@ -39,13 +39,15 @@ final class GuardedStep extends DelegateAsyncProcessor {
         if (ExchangeLocks.seenBy(exchange) == null) {
             return super.process(exchange, callback);
         }
-        if (isInHandler(exchange)) {
-            return processAndTrackLocks(exchange, callback);
-        }
-        Optional<LeaseLostException> lost = loss(exchange);
+
+        Optional<LeaseLostException> lost = isInHandler(exchange) ? Optional.empty() : loss(exchange);
         if (lost.isEmpty()) {
             warnOfCopy(exchange);
-            return processAndTrackLocks(exchange, callback);
+            LockTransfer transfer = ExchangeLocks.beforeStep(exchange);
+            return super.process(exchange, done -> {
+                transfer.afterStep(exchange);
+                callback.done(done);
+            });
         }
         exchange.setException(lost.get());
         if (!exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, false, boolean.class)) {
@@ -53,14 +55,6 @@ final class GuardedStep extends DelegateAsyncProcessor {
         }
         callback.done(true);
         return true;
-    }
-
-    private boolean processAndTrackLocks(Exchange exchange, AsyncCallback callback) {
-        LockTransfer transfer = ExchangeLocks.beforeStep(exchange);
-        return super.process(exchange, done -> {
-            transfer.afterStep(exchange);
-            callback.done(done);
-        });
     }
 
     /**
@@ -90,6 +84,7 @@ final class GuardedStep extends DelegateAsyncProcessor {
     /** Warns once that a copy has outlived the lock of its original. */
     private void warnOfCopy(Exchange exchange) {
         boolean outlives = !warned.get()
+                && !isInHandler(exchange)
                 && ExchangeLocks.ownedBy(exchange).isEmpty()
                 && ExchangeLocks.all(exchange).stream().anyMatch(ExchangeLock::isEnded);
         if (outlives && warned.compareAndSet(false, true)) {

@@ -9,7 +9,9 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Resource;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -28,7 +30,8 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     StepResult.Pending handOver(LockCall call, Exchange exchange) throws LockNotHeldException {
         ExchangeLock lock = ExchangeLocks.require(call.resources(), exchange, locks);
         LockRules.refusePart(call.resources(), lock);
-        CompletionStage<String> handing = locks.handOver(lock, call.handoverTtl(locks.redlock()));
+        Duration ttl = Objects.requireNonNullElse(call.handoverTtl(), call.ttl(locks.redlock()));
+        CompletionStage<String> handing = lock.handOver(ttl);
         return new StepResult.Pending(handing.thenApplyAsync(
                 text -> given -> {
                     ExchangeLocks.remove(lock, given);
@@ -59,14 +62,10 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     /** Removes the header, so that it reaches neither other systems nor later steps. */
     private String take(String header, Message message) {
         Object carried = header.isEmpty() ? message.getBody() : message.removeHeader(header);
-        String text = carried == null
-                ? null
-                : message.getExchange().getContext().getTypeConverter().convertTo(String.class, carried);
+        String text = message.getExchange().getContext().getTypeConverter().convertTo(String.class, carried);
         if (text == null || text.isBlank()) {
-            throw refusal(
-                    Reason.MISSING,
-                    "there is no hand-over string in " + (header.isEmpty() ? "the body" : "header " + header),
-                    null);
+            String place = header.isEmpty() ? "the body" : "header " + header;
+            throw refusal(Reason.MISSING, "there is no hand-over string in " + place, null);
         }
         return text;
     }
@@ -115,13 +114,10 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
 
     private HandoverRefusedException refused(LockCall call, LeaseLostException gone) {
         boolean taken = gone.loss().reason() == Loss.Reason.TAKEN_OVER;
-        return refusal(
-                taken ? Reason.TAKEN : Reason.EXPIRED,
-                call.resources()
-                        + (taken
-                                ? " has another holder, which adopted or acquired it"
-                                : " is no longer held: it was adopted and released, or not adopted in time"),
-                gone);
+        String cause = taken
+                ? " has another holder, which adopted or acquired it"
+                : " is no longer held: it was adopted and released, or not adopted in time";
+        return refusal(taken ? Reason.TAKEN : Reason.EXPIRED, call.resources() + cause, gone);
     }
 
     private static void releaseOnArrival(CompletableFuture<Lease> adopting) {

@@ -47,11 +47,8 @@ record LockCall(
         return new LockCall(RedlockOperation.acquire, resources, ttl, timeout, null, null, "");
     }
 
-    /** Falls back to the ttl of the step, and then to that of the engine. */
-    Duration handoverTtl(Redlock redlock) {
-        if (handoverTtl != null) {
-            return handoverTtl;
-        }
+    /** Falls back to the ttl of the engine. */
+    Duration ttl(Redlock redlock) {
         return ttl != null ? ttl : redlock.options().ttl();
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
+import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,11 +53,8 @@ final class LockEntries {
         static final LockEntry LASTING = new LockEntry("", "");
 
         static LockEntry of(Exchange exchange) {
-            return of(
-                    exchange,
-                    exchange.getUnitOfWork() == null
-                            ? null
-                            : exchange.getUnitOfWork().getRoute());
+            UnitOfWork work = exchange.getUnitOfWork();
+            return of(exchange, work == null ? null : work.getRoute());
         }
 
         static LockEntry of(Exchange exchange, @Nullable Route route) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +65,7 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
             ResultHeaders.notAcquired(exchange, call.resources());
             if (failure != null) {
                 throw failure instanceof CancellationException
-                        ? ComponentLocks.stopped(call.resources())
+                        ? new RejectedExecutionException("stopped while waiting for lock " + call.resources())
                         : AsyncStep.cause(failure);
             }
             if (settings.isFailIfNotAcquired()) {
@@ -85,11 +86,8 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
     private StepResult.Pending extend(LockCall call, Exchange exchange) throws LockNotHeldException {
         Lease lease = ExchangeLocks.require(call.resources(), exchange, locks).lease();
         Duration added = call.extendBy();
-        Duration ttl = call.ttl();
-        CompletionStage<Duration> extending = added != null
-                ? lease.extendByAsync(added)
-                : lease.extendAsync(
-                        ttl != null ? ttl : locks.redlock().options().ttl());
+        Duration ttl = call.ttl(locks.redlock());
+        CompletionStage<Duration> extending = added != null ? lease.extendByAsync(added) : lease.extendAsync(ttl);
         return new StepResult.Pending(extending.thenApplyAsync(
                 left -> extended -> ResultHeaders.held(extended, call.resources(), lease), resultThreads));
     }
@@ -100,20 +98,20 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
             return done(free -> ResultHeaders.released(free, call.resources(), "NOT_HELD"));
         }
         ExchangeLock lock = found.isPresent() ? found.get() : ExchangeLocks.require(call.resources(), exchange, locks);
-        if (lock.isLastEntry()) {
+        if (lock.entries().count() <= 1) {
             LockRules.refusePart(call.resources(), lock);
         }
         if (exchange.isTransacted() && !lock.isManual()) {
             return done(kept -> ResultHeaders.released(kept, call.resources(), "PUT_OFF")); // until after the commit
         }
-        if (!lock.leave(LockEntry.of(exchange))) {
+        if (!lock.entries().leave(LockEntry.of(exchange))) {
             return done(entered -> ResultHeaders.released(entered, call.resources(), "STILL_HELD"));
         }
         boolean deferred = lock.isWithinMinHold();
         CompletionStage<Release> releasing = lock.release(resultThreads);
-        CompletionStage<String> what =
+        CompletionStage<String> outcome =
                 deferred ? CompletableFuture.completedFuture("PUT_OFF") : releasing.thenApply(Release::name);
-        return new StepResult.Pending(what.thenApply(text -> released -> {
+        return new StepResult.Pending(outcome.thenApply(text -> released -> {
             ExchangeLocks.remove(lock, released);
             ResultHeaders.released(released, call.resources(), text);
         }));
@@ -137,13 +135,13 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
 
     private void refuseWaitingForItself(List<String> resources, Exchange exchange) {
         for (ExchangeLock lock : ExchangeLocks.ownedBy(exchange)) {
-            if (isInTheWay(lock, resources)) {
+            if (conflicts(lock, resources)) {
                 throw new IllegalArgumentException("the exchange holds "
                         + lock.lease().resources() + " already and would wait for itself to acquire " + resources);
             }
         }
         for (ExchangeLock lock : ExchangeLocks.ofWaitingParent(exchange)) {
-            if (isInTheWay(lock, resources)) {
+            if (conflicts(lock, resources)) {
                 throw new IllegalArgumentException("the exchange that holds "
                         + lock.lease().resources() + " waits for this copy of it, which therefore cannot acquire "
                         + resources + ": acquire only once, before the copy is made");
@@ -151,7 +149,7 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
         }
     }
 
-    private boolean isInTheWay(ExchangeLock lock, List<String> resources) {
+    private boolean conflicts(ExchangeLock lock, List<String> resources) {
         return locks.sharesEngineWith(lock) && lock.touches(resources) && !lock.isLost();
     }
 }

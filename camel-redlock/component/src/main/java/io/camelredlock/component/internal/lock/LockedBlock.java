@@ -81,7 +81,7 @@ public final class LockedBlock extends DelegateAsyncProcessor {
         if (exchange.isTransacted()) {
             return; // the lock ends with the exchange, after the commit
         }
-        if (!lock.isEnded() && lock.leave(LockEntry.of(exchange))) {
+        if (!lock.isEnded() && lock.entries().leave(LockEntry.of(exchange))) {
             ExchangeLocks.remove(lock, exchange);
             lock.release();
         }

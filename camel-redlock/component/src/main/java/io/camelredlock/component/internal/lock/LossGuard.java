@@ -3,7 +3,9 @@ package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.internal.routes.CircuitBreakerSteps;
 import io.camelredlock.component.internal.routes.SharedUnitOfWork;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
@@ -23,9 +25,9 @@ public final class LossGuard implements InterceptStrategy {
      * no plugins.
      */
     public static void addTo(CamelContext context) {
-        boolean there = context.getCamelContextExtension().getInterceptStrategies().stream()
+        boolean present = context.getCamelContextExtension().getInterceptStrategies().stream()
                 .anyMatch(LossGuard.class::isInstance);
-        if (!there) {
+        if (!present) {
             context.getCamelContextExtension().addInterceptStrategy(new LossGuard());
         }
     }
@@ -37,27 +39,18 @@ public final class LossGuard implements InterceptStrategy {
     @Override
     public Processor wrapProcessorInInterceptors(
             CamelContext context, NamedNode definition, Processor target, @Nullable Processor nextTarget) {
-        if (isForFailures(definition)) {
-            return target;
-        }
-        return new GuardedStep(special(definition, target), warned);
+        return isForFailures(definition) ? target : new GuardedStep(withWorkarounds(definition, target), warned);
     }
 
-    private static Processor special(NamedNode definition, Processor step) {
+    private static Processor withWorkarounds(NamedNode definition, Processor step) {
         return "circuitBreaker".equals(definition.getShortName())
                 ? new CircuitBreakerSteps(step, ExchangeLocks::forgetEnded)
                 : SharedUnitOfWork.of(step, ExchangeLocks::shareWithParts);
     }
 
-    private static boolean isForFailures(@Nullable NamedNode definition) {
-        NamedNode node = definition;
-        while (node != null) {
-            String kind = node.getShortName();
-            if ("onException".equals(kind) || "onCompletion".equals(kind)) {
-                return true;
-            }
-            node = node.getParent();
-        }
-        return false;
+    private static boolean isForFailures(NamedNode definition) {
+        return Stream.iterate(definition, Objects::nonNull, NamedNode::getParent)
+                .map(NamedNode::getShortName)
+                .anyMatch(kind -> "onException".equals(kind) || "onCompletion".equals(kind));
     }
 }

@@ -4,9 +4,9 @@ package io.camelredlock.component.internal.lock;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.engine.Durations;
+import io.camelredlock.component.internal.engine.OptionValues;
 import io.camelredlock.core.LeaseRequest;
 import java.time.Duration;
-import java.util.Arrays;
 import org.apache.camel.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +31,10 @@ record OverrideHeaders(
     }
 
     RedlockOperation operationOr(RedlockOperation initial) {
-        if (operation == null) {
-            return initial;
-        }
-        return Arrays.stream(RedlockOperation.values())
-                .filter(known -> known.name().equalsIgnoreCase(operation.toString()))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("header " + RedlockConstants.OVERRIDE_OPERATION + ": '"
-                        + operation + "' is none of " + Arrays.toString(RedlockOperation.values())));
+        String header = "header " + RedlockConstants.OVERRIDE_OPERATION;
+        return operation == null
+                ? initial
+                : OptionValues.constant(header, operation.toString(), RedlockOperation.class);
     }
 
     /** Returns the duration in the header, or else the endpoint's milliseconds; null if neither is set. */

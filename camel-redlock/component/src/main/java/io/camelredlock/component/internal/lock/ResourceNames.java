@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.camel.util.StringHelper;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +18,8 @@ public final class ResourceNames {
 
     /** Returns the resource of an endpoint URI, with {@code %xx} decoded as UTF-8. */
     public static String ofUri(String uri) {
-        String path = StringHelper.before(StringHelper.after(uri, ":", uri), "?", StringHelper.after(uri, ":", uri));
-        return decoded(path.startsWith("//") ? path.substring(2) : path);
-    }
-
-    /** Unlike in an HTML form, a plus sign is not a space. */
-    private static String decoded(String path) {
+        String path = StringHelper.before(uri, "?", uri).replaceFirst("^[^:]*:(//)?", "");
+        // Unlike in an HTML form, a plus sign is not a space.
         return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
@@ -34,14 +31,9 @@ public final class ResourceNames {
         if (value instanceof Object[] several) {
             return checked(Arrays.stream(several).map(String::valueOf).toList());
         }
-        return checked(split(value == null ? "" : value.toString(), separator));
-    }
-
-    private static List<String> split(String text, @Nullable String separator) {
-        if (separator == null || separator.isEmpty()) {
-            return List.of(text);
-        }
-        return List.of(text.split(Pattern.quote(separator), -1));
+        String text = Objects.toString(value, "");
+        boolean single = separator == null || separator.isEmpty();
+        return checked(single ? List.of(text) : List.of(text.split(Pattern.quote(separator), -1)));
     }
 
     private static List<String> checked(List<String> given) {

@@ -15,9 +15,8 @@ final class ResultHeaders {
     private ResultHeaders() {}
 
     static void acquired(Exchange exchange, List<String> resources, Lease lease) {
-        Message message = begin(exchange, resources);
-        message.setHeader(RedlockConstants.ACQUIRED, true);
-        addLease(message, lease);
+        held(exchange, resources, lease);
+        exchange.getMessage().setHeader(RedlockConstants.ACQUIRED, true);
     }
 
     static void notAcquired(Exchange exchange, List<String> resources) {

@@ -95,7 +95,7 @@ public final class EngineMonitor {
 
     /** Removes the health check and the MBeans. */
     public synchronized void unregister() {
-        mbeans.unregisterAll(owner.getCamelContext());
+        mbeans.unregisterAll();
         HealthCheckRegistry registry = HealthCheckRegistry.get(owner.getCamelContext());
         if (registry != null && healthCheck != null) {
             registry.unregister(healthCheck);

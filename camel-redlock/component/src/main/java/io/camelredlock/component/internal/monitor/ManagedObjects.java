@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Hashtable;
-import java.util.List;
+import java.util.Map;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ManagementAgent;
 import org.apache.camel.spi.ManagementStrategy;
 import org.apache.camel.support.service.ServiceHelper;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,42 +21,34 @@ final class ManagedObjects {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManagedObjects.class);
 
-    private final List<ObjectName> names = new ArrayList<>();
+    private final Map<ObjectName, ManagementAgent> names = new HashMap<>();
 
     /** Does nothing unless JMX is enabled. A failure is only logged. */
     synchronized void register(CamelContext context, Object managed, String... keys) {
-        ManagementAgent agent = agentOf(context);
-        if (agent == null) {
+        ManagementStrategy strategy = context.getManagementStrategy();
+        ManagementAgent agent = strategy == null ? null : strategy.getManagementAgent();
+        if (agent == null || !ServiceHelper.isStarted(agent)) {
             return;
         }
         try {
             ObjectName name = nameOf(context, keys);
-            if (agent.isRegistered(name)) {
-                warnOfDuplicate(name);
-            } else {
+            if (!agent.isRegistered(name)) {
                 agent.register(managed, name);
-                names.add(name);
+                names.put(name, agent);
+            } else if (!names.containsKey(name)) {
+                LOG.warn("The MBean {} is already registered; give each cluster service its own id", name);
             }
         } catch (JMException refused) {
             LOG.warn("Cannot register the MBean {}: {}", managed, refused.getMessage());
         }
     }
 
-    private void warnOfDuplicate(ObjectName name) {
-        if (!names.contains(name)) {
-            LOG.warn("The MBean {} is already registered; give each cluster service its own id", name);
-        }
-    }
-
-    synchronized void unregisterAll(CamelContext context) {
-        ManagementAgent agent = agentOf(context);
-        if (agent != null) {
-            names.forEach(name -> unregister(agent, name));
-        }
+    synchronized void unregisterAll() {
+        names.forEach(ManagedObjects::unregister);
         names.clear();
     }
 
-    private static void unregister(ManagementAgent agent, ObjectName name) {
+    private static void unregister(ObjectName name, ManagementAgent agent) {
         try {
             agent.unregister(name);
         } catch (JMException gone) {
@@ -65,13 +56,8 @@ final class ManagedObjects {
         }
     }
 
-    private static @Nullable ManagementAgent agentOf(CamelContext context) {
-        ManagementStrategy strategy = context.getManagementStrategy();
-        ManagementAgent agent = strategy == null ? null : strategy.getManagementAgent();
-        return agent != null && ServiceHelper.isStarted(agent) ? agent : null;
-    }
-
     /** Uses the domain and context key of Camel's own MBeans. */
+    @SuppressWarnings("JdkObsolete") // ObjectName takes no other map
     private static ObjectName nameOf(CamelContext context, String... keys) throws JMException {
         ObjectName ofContext = context.getManagementStrategy()
                 .getManagementObjectNameStrategy()

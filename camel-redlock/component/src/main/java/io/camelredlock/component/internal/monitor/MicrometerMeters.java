@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +54,6 @@ final class MicrometerMeters implements Meters {
     private final List<Counter> losses;
     private final Timer waitsHeld;
     private final Timer waitsGivenUp;
-
-    /** Keeps the suppliers alive, because Micrometer references them weakly. */
-    private final Queue<Object> sources = new ConcurrentLinkedQueue<>();
 
     MicrometerMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
@@ -108,31 +106,20 @@ final class MicrometerMeters implements Meters {
     @Override
     public void watch(Redlock redlock) {
         redlock.nodeConditions().keySet().forEach(this::timersOf);
-        gauge("leases", "Leases held now, including leaderships", redlock, Redlock::leases);
-        gauge("waiters", "Running acquisitions, including those of followers", redlock, Redlock::waiters);
-        gauge(
-                "nodes",
-                "Configured nodes",
-                redlock,
-                engine -> engine.nodeConditions().size());
-        gauge(
-                "nodes.voting",
-                "Nodes that vote now",
-                redlock,
-                engine -> voting(engine.nodeConditions().values()));
-        gauge("quorum", "1 if enough nodes vote now", redlock, engine -> engine.hasQuorum() ? 1 : 0);
+        Supplier<Collection<String>> states = () -> redlock.nodeConditions().values();
+        gauge("leases", "Leases held now, including leaderships", tags, redlock::leases);
+        gauge("waiters", "Running acquisitions, including those of followers", tags, redlock::waiters);
+        gauge("nodes", "Configured nodes", tags, () -> states.get().size());
+        gauge("nodes.voting", "Nodes that vote now", tags, () -> Collections.frequency(states.get(), "ok"));
+        gauge("quorum", "1 if enough nodes vote now", tags, () -> redlock.hasQuorum() ? 1 : 0);
     }
 
     @Override
     public void watch(String namespace, BooleanSupplier leads, IntSupplier transitions) {
         Tags ofView = tags.and("namespace", namespace);
-        sources.add(leads);
-        sources.add(transitions);
-        meters.add(Gauge.builder("redlock.leader", leads, source -> source.getAsBoolean() ? 1 : 0)
-                .description("1 if this member leads the namespace")
-                .tags(ofView)
-                .register(registry));
-        meters.add(FunctionCounter.builder("redlock.transitions", transitions, IntSupplier::getAsInt)
+        gauge("leader", "1 if this member leads the namespace", ofView, () -> leads.getAsBoolean() ? 1 : 0);
+        // Micrometer references the source weakly, so it must be an object that lives as long as the engine.
+        meters.add(FunctionCounter.builder("redlock.transitions", this, source -> transitions.getAsInt())
                 .description("How often this member gained or lost the namespace")
                 .tags(ofView)
                 .register(registry));
@@ -143,10 +130,10 @@ final class MicrometerMeters implements Meters {
         meters.forEach(registry::remove);
     }
 
-    private <T> void gauge(String name, String description, T of, ToDoubleFunction<T> value) {
-        meters.add(Gauge.builder("redlock." + name, of, value)
+    private void gauge(String name, String description, Tags labels, Supplier<Number> value) {
+        meters.add(Gauge.builder("redlock." + name, value)
                 .description(description)
-                .tags(tags)
+                .tags(labels)
                 .register(registry));
     }
 
@@ -180,10 +167,6 @@ final class MicrometerMeters implements Meters {
                 .register(registry);
         meters.add(counter);
         return counter;
-    }
-
-    private static long voting(Collection<String> conditions) {
-        return conditions.stream().filter("ok"::equals).count();
     }
 
     private static String word(Enum<?> constant) {

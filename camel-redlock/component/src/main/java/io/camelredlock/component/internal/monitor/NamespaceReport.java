@@ -57,21 +57,11 @@ public record NamespaceReport(
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder(namespace).append(": ").append(role.word());
-        if (role == Role.LEADER) {
-            text.append(", ")
-                    .append(validityMillis)
-                    .append(" ms left, fencing token ")
-                    .append(fencingToken);
-        } else {
-            text.append(", leader ").append(leader.isEmpty() ? "unknown" : leader);
-        }
-        if (!idleRoutes.isEmpty()) {
-            text.append(", ROUTES NOT STARTED ").append(idleRoutes);
-        }
-        text.append(", transitions ").append(transitions);
-        return lastLoss.isEmpty()
-                ? text.toString()
-                : text.append(", last loss: ").append(lastLoss).toString();
+        String term = role == Role.LEADER
+                ? validityMillis + " ms left, fencing token " + fencingToken
+                : "leader " + (leader.isEmpty() ? "unknown" : leader);
+        String idle = idleRoutes.isEmpty() ? "" : ", ROUTES NOT STARTED " + idleRoutes;
+        String loss = lastLoss.isEmpty() ? "" : ", last loss: " + lastLoss;
+        return namespace + ": " + role.word() + ", " + term + idle + ", transitions " + transitions + loss;
     }
 }

@@ -2,7 +2,8 @@
 package io.camelredlock.component.internal.routes;
 
 import io.camelredlock.component.RedlockClusterService;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.camel.CamelContext;
 import org.apache.camel.VetoCamelContextStartException;
 import org.apache.camel.support.LifecycleStrategySupport;
@@ -16,21 +17,17 @@ public final class ClusterServiceDiscovery extends LifecycleStrategySupport {
 
     @Override
     public void onContextInitializing(CamelContext context) throws VetoCamelContextStartException {
-        for (RedlockClusterService bean : context.getRegistry().findByType(RedlockClusterService.class)) {
-            add(context, bean);
+        List<RedlockClusterService> services =
+                new ArrayList<>(context.getRegistry().findByType(RedlockClusterService.class));
+        if (services.isEmpty()
+                && context.hasServices(RedlockClusterService.class).isEmpty()) {
+            new ServiceProperties(context, System.getenv(), System.getProperties())
+                    .service()
+                    .ifPresent(services::add);
         }
-        if (context.hasServices(RedlockClusterService.class).isEmpty()) {
-            Optional<RedlockClusterService> configured =
-                    new ServiceProperties(context, System.getenv(), System.getProperties()).service();
-            if (configured.isPresent()) {
-                add(context, configured.get());
-            }
-        }
-    }
-
-    private static void add(CamelContext context, RedlockClusterService service) throws VetoCamelContextStartException {
+        services.removeIf(context::hasService);
         try {
-            if (!context.hasService(service)) {
+            for (RedlockClusterService service : services) {
                 context.addService(service);
             }
         } catch (Exception refused) {

@@ -52,15 +52,6 @@ public final class Drain {
         return over;
     }
 
-    /** Polls at once, because a route that is removed before the first poll would appear to have no work. */
-    public void start(ScheduledExecutorService timers) {
-        if (routes.isEmpty() && listenersDone.getAsBoolean()) {
-            end(Activity.QUIET);
-        } else {
-            poll(timers);
-        }
-    }
-
     /** Stops without a result, because the leadership continues. */
     public synchronized void cancel() {
         over = true;
@@ -75,12 +66,8 @@ public final class Drain {
         end(quiet ? Activity.QUIET : Activity.FORCED);
     }
 
-    private void pollLater(ScheduledExecutorService timers) {
-        ScheduledFuture<?> unused = timers.schedule(() -> poll(timers), pauseMillis, TimeUnit.MILLISECONDS);
-        pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
-    }
-
-    private void poll(ScheduledExecutorService timers) {
+    /** Polls until the drain is over. The first poll runs at once, because a removed route would appear to have no work. */
+    public void poll(ScheduledExecutorService timers) {
         try {
             if (isConfirmed()) {
                 end(last);
@@ -89,7 +76,8 @@ public final class Drain {
             LOG.warn("Cannot check whether the routes have drained; keeping the leadership", unexpected);
         }
         if (!isOver()) {
-            pollLater(timers);
+            ScheduledFuture<?> unused = timers.schedule(() -> poll(timers), pauseMillis, TimeUnit.MILLISECONDS);
+            pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
         }
     }
 

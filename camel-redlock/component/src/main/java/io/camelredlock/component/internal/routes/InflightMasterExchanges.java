@@ -8,32 +8,39 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.camel.CamelContext;
-import org.apache.camel.Route;
+import org.apache.camel.spi.ShutdownStrategy;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.util.StopWatch;
 
 /**
  * Lets the exchanges of {@code master:} routes finish when the context stops. Camel cannot suspend a {@code master:}
  * consumer, so it stops all steps of the route with it, and they reject the inflight exchanges. This class suspends the
- * delegates first and waits, within the shutdown timeout.
+ * delegates first and waits, and subtracts that wait from Camel's shutdown timeout.
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
-public final class InflightMasterExchanges {
+public final class InflightMasterExchanges extends LifecycleStrategySupport {
 
-    private final ShutdownTimeout time;
-    private final List<Route> routes;
+    /** Camel keeps a fifth of the timeout, so that one hanging exchange does not use up the time of all other routes. */
+    private static final int PARTS = 5;
 
-    private InflightMasterExchanges(ShutdownTimeout time, List<Route> routes) {
-        this.time = time;
-        this.routes = routes;
+    private final StopWatch watch = new StopWatch();
+    private final ShutdownStrategy shutdown;
+    private final long timeout;
+    private final TimeUnit unit;
+    private List<WatchedRoute> routes = List.of();
+
+    public InflightMasterExchanges(ShutdownStrategy shutdown) {
+        this.shutdown = shutdown;
+        this.timeout = shutdown.getTimeout();
+        this.unit = shutdown.getTimeUnit();
     }
 
-    public static InflightMasterExchanges suspendConsumers(CamelContext context) {
-        ShutdownTimeout time = ShutdownTimeout.of(context); // suspending counts too
-        List<Route> suspended = context.getRoutes().stream()
-                .filter(NamespaceRoutes::isMaster)
-                .filter(route -> MasterConsumers.suspend(route.getConsumer()))
+    public void suspendConsumers(CamelContext context) {
+        routes = context.getRoutes().stream()
+                .filter(route -> NamespaceRoutes.isMaster(route) && MasterConsumers.suspend(route.getConsumer()))
+                .map(WatchedRoute::work)
                 .toList();
-        return new InflightMasterExchanges(time, suspended);
     }
 
     /** Waits until the exchanges have completed. */
@@ -41,20 +48,29 @@ public final class InflightMasterExchanges {
         if (routes.isEmpty()) {
             return;
         }
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        Drain drain =
-                new Drain(routes.stream().map(WatchedRoute::work).toList(), () -> true, () -> ended.complete(null));
-        drain.drained().thenAccept(ended::complete);
-        drain.start(timers);
+        CompletableFuture<Void> forced = new CompletableFuture<>();
+        Drain drain = new Drain(routes, () -> true, () -> forced.complete(null));
+        drain.poll(timers);
+        long millis = unit.toMillis(timeout);
         try {
-            ended.get(time.spendableMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture.anyOf(drain.drained(), forced).get(millis - millis / PARTS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException late) {
             // Camel waits next and logs the inflight exchanges.
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
             drain.cancel();
-            time.leaveTheRest(context);
+            shutdown.setTimeout(Math.max(1, millis - watch.taken()));
+            shutdown.setTimeUnit(TimeUnit.MILLISECONDS);
+            context.addLifecycleStrategy(this);
         }
+    }
+
+    /** Restores the timeout, because the context may restart. */
+    @Override
+    public void onContextStopped(CamelContext context) {
+        shutdown.setTimeout(timeout);
+        shutdown.setTimeUnit(unit);
+        context.getLifecycleStrategies().remove(this);
     }
 }

@@ -53,7 +53,8 @@ public final class NamespaceRoutes {
         if (policy instanceof NamespacePolicy ours) {
             return Stream.ofNullable(ours.getNamespace());
         }
-        return isClusteredPolicy(policy) ? Stream.of(namespaceOfClustered(policy)) : Stream.empty();
+        Object namespace = isClusteredPolicy(policy) ? PrivateFields.read(policy, CLUSTERED_POLICY, "namespace") : null;
+        return Stream.ofNullable(namespace).map(read -> read instanceof String name ? name : UNREADABLE);
     }
 
     private static boolean isClusteredPolicy(RoutePolicy policy) {
@@ -73,12 +74,6 @@ public final class NamespaceRoutes {
     private static boolean isStartedBy(RoutePolicy policy, Route route) {
         return !(PrivateFields.read(policy, CLUSTERED_POLICY, "autoStartupRoutes") instanceof Collection<?> started)
                 || started.contains(route);
-    }
-
-    private static String namespaceOfClustered(RoutePolicy policy) {
-        return PrivateFields.read(policy, CLUSTERED_POLICY, "namespace") instanceof String namespace
-                ? namespace
-                : UNREADABLE;
     }
 
     /** A separate class, so that it is loaded only if camel-master is present. */

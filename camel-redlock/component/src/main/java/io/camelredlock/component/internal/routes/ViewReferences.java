@@ -4,8 +4,6 @@ package io.camelredlock.component.internal.routes;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.util.function.ThrowingRunnable;
 
@@ -18,35 +16,19 @@ import org.apache.camel.util.function.ThrowingRunnable;
 public final class ViewReferences {
 
     private final Map<CamelClusterView, Integer> counts = new ConcurrentHashMap<>();
-    private final Lock lock = new ReentrantLock();
 
-    public CamelClusterView retain(Callable<CamelClusterView> getView) throws Exception {
-        lock.lock();
-        try {
-            CamelClusterView view = getView.call();
-            counts.merge(view, 1, Integer::sum);
-            return view;
-        } finally {
-            lock.unlock();
-        }
+    public synchronized CamelClusterView retain(Callable<CamelClusterView> getView) throws Exception {
+        CamelClusterView view = getView.call();
+        counts.merge(view, 1, Integer::sum);
+        return view;
     }
 
-    public void release(CamelClusterView view, ThrowingRunnable<Exception> releaseView) throws Exception {
-        lock.lock();
-        try {
-            releaseView.run();
-            counts.computeIfPresent(view, (released, count) -> count > 1 ? count - 1 : null);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void release(CamelClusterView view, ThrowingRunnable<Exception> releaseView) throws Exception {
+        releaseView.run();
+        counts.computeIfPresent(view, (released, count) -> count > 1 ? count - 1 : null);
     }
 
-    public void startViewsInUse() {
-        lock.lock();
-        try {
-            counts.keySet().forEach(CamelClusterView::start);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void startViewsInUse() {
+        counts.keySet().forEach(CamelClusterView::start);
     }
 }

@@ -76,7 +76,7 @@ final class DurationsTest {
     void clampsAHugeDuration() {
         assertThat(Durations.parse("maxHold", "PT9223372036854775807S").toMillis())
                 .isEqualTo(Long.MAX_VALUE);
-        assertThat(Durations.inMillis(Duration.ofSeconds(Long.MIN_VALUE)).toMillis())
-                .isEqualTo(-Long.MAX_VALUE);
+        assertThat(Durations.parse("ttl", "PT" + Long.MIN_VALUE + "S").toMillis())
+                .isEqualTo(Long.MIN_VALUE);
     }
 }
