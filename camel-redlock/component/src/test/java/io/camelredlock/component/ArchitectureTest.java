@@ -20,7 +20,7 @@ import io.camelredlock.core.HouseRules;
 import java.util.List;
 import org.apache.camel.spi.Metadata;
 
-/** Looks at core and jedis as well, for what only shows when all three are seen together. */
+/** Includes core and jedis, because some rules span all three modules. */
 @AnalyzeClasses(
         packages = {"io.camelredlock.core", "io.camelredlock.jedis", "io.camelredlock.component"},
         importOptions = HouseRules.PublishedClasses.class)

@@ -14,7 +14,7 @@ import org.apache.camel.support.DefaultEndpoint;
 /** Endpoints whose consumers do not start, as if their broker was down. */
 final class BrokenComponent extends DefaultComponent {
 
-    /** How often one was tried. */
+    /** The number of start attempts. */
     static final AtomicInteger STARTS = new AtomicInteger();
 
     @Override

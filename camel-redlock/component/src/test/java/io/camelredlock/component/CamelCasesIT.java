@@ -17,7 +17,7 @@ import org.apache.camel.component.seda.SedaEndpoint;
 import org.apache.camel.support.cluster.ClusterServiceSelectors;
 import org.junit.jupiter.api.Test;
 
-/** What went wrong for users of other cluster services, and belongs to no other class. */
+/** Failures that users of other cluster services have reported. */
 final class CamelCasesIT extends TwoMembers {
 
     @Test
@@ -25,7 +25,7 @@ final class CamelCasesIT extends TwoMembers {
         try (NodeLinks links = nodes.links();
                 TestMember isolated = TestMember.of(links.addresses(), "isolated")) {
             isolated.service.setClusterId("both ways");
-            isolated.service.setStepDownMargin(1_000L); // which a busy machine may need to stop a route
+            isolated.service.setStepDownMargin(1_000L); // a busy machine may need this long to stop a route
             b.service.setClusterId("both ways");
             isolated.route(underPolicy("isolated")).start();
             await().atMost(SOON).until(() -> journal.has("isolated"));
@@ -52,7 +52,7 @@ final class CamelCasesIT extends TwoMembers {
         a.context.addService(second);
         MasterComponent master = new MasterComponent();
         master.setServiceSelector(ClusterServiceSelectors.order());
-        a.context.addComponent("master", master); // which looks for its service at once
+        a.context.addComponent("master", master); // the component looks up its service at once
 
         a.route(ticking("orders", "a")).start();
 
@@ -62,13 +62,13 @@ final class CamelCasesIT extends TwoMembers {
     }
 
     @Test
-    void eachNamespaceIsLedByWhoHasRoutesForItAndHasAKeyOfItsOwn(RedisNodes nodes) throws Exception {
+    void namespacesHaveSeparateLeadersAndKeys(RedisNodes nodes) throws Exception {
         a.route(ticking("one", "a")).start();
         b.route(ticking("two", "b")).start();
 
         await().atMost(SOON).until(() -> journal.has("a") && journal.has("b"));
 
-        await().atMost(SOON) // a leader has a quorum of nodes first, and the others soon
+        await().atMost(SOON) // the remaining nodes grant shortly after the quorum
                 .untilAsserted(() -> assertThat(nodes.get(0).keys("redlock-leader:*"))
                         .containsExactlyInAnyOrder("redlock-leader:one", "redlock-leader:two"));
     }
@@ -97,7 +97,7 @@ final class CamelCasesIT extends TwoMembers {
     }
 
     @Test
-    void nodesThatForgetAllHaveOneLeaderAgainAndNeverTwo(RedisNodes nodes) throws Exception {
+    void dataLossNeverGivesTwoLeaders(RedisNodes nodes) throws Exception {
         a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(underPolicy("b")).start();

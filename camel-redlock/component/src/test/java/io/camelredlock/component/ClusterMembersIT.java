@@ -19,12 +19,12 @@ import org.apache.camel.support.EventNotifierSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who takes part in a cluster, as each member, each namespace and each kind of listener sees it. */
+/** The members of a cluster, as views, listeners and consumers report them. */
 @Tag("camel-versions")
 final class ClusterMembersIT extends TwoMembers {
 
     @Test
-    void everyMemberSeesAllInEveryNamespaceAndWhoOfThemLeads() throws Exception {
+    void everyViewListsMembersAndLeader() throws Exception {
         a.start();
         b.start();
         a.leading("orders");
@@ -41,7 +41,7 @@ final class ClusterMembersIT extends TwoMembers {
     }
 
     @Test
-    void membersOfOneNameAreToldApart() throws Exception {
+    void equalNamesGetDistinctIds() throws Exception {
         b.service.setMemberId("a");
         a.start();
         b.start();
@@ -51,7 +51,7 @@ final class ClusterMembersIT extends TwoMembers {
     }
 
     @Test
-    void anOrderlyStopRemovesTheMemberAtOnceAndAllAreTold() throws Exception {
+    void anOrderlyStopRemovesTheMember() throws Exception {
         a.context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {
             @Override
             public void notify(CamelEvent event) {
@@ -67,7 +67,7 @@ final class ClusterMembersIT extends TwoMembers {
 
         String left = b.id();
         await().atMost(SOON)
-                .until(() -> journal.has("MEMBER_JOINED " + left)); // else it may leave before anybody is told
+                .until(() -> journal.has("MEMBER_JOINED " + left)); // otherwise it may leave before a listener sees it
         b.close();
 
         awaitMembers(a, "orders", a.id());
@@ -78,8 +78,8 @@ final class ClusterMembersIT extends TwoMembers {
     }
 
     @Test
-    void aMemberThatIsCutOffVanishesWhenItsTimeIsOver(RedisNodes nodes) throws Exception {
-        a.service.setClusterId("both ways"); // the ways to the nodes differ
+    void anIsolatedMemberExpires(RedisNodes nodes) throws Exception {
+        a.service.setClusterId("both ways"); // the members reach the nodes at different addresses
         a.start();
         try (NodeLinks links = nodes.links();
                 TestMember c = TestMember.of(links.addresses(), "c")) {
@@ -95,7 +95,7 @@ final class ClusterMembersIT extends TwoMembers {
     }
 
     @Test
-    void aServiceThatIsStoppedIsNoMemberTillItStartsAgain() throws Exception {
+    void aStoppedServiceIsNoMember() throws Exception {
         a.start();
         b.start();
         awaitMembers(a, "orders", a.id(), b.id());

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class ClusteredRoutesIT extends TwoMembers {
 
     @Test
-    void aPolicyRouteRunsOnTheLeaderAndMovesWithTheLeadership() throws Exception {
+    void aPolicyRouteFollowsTheLeadership() throws Exception {
         a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(underPolicy("b")).start();
@@ -52,7 +52,7 @@ final class ClusteredRoutesIT extends TwoMembers {
     }
 
     @Test
-    void aDynamicRouteOfTheLeaderStartsWithItsContextRunning() throws Exception {
+    void aLeaderStartsAnAddedRoute() throws Exception {
         a.start();
         a.leading("orders");
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A component with nodes of its own, as health checks, JMX and the dev console see it. */
+/** Health check, MBean and console of a component with its own engine. */
 @Tag("camel-versions")
 final class ComponentEngineIT {
 
@@ -78,7 +78,7 @@ final class ComponentEngineIT {
     }
 
     @Test
-    void itIsUpWithAQuorumAndTellsOfItsNodesAndLocks() throws Exception {
+    void reportsNodesAndLocks() throws Exception {
         assertThat(context.createProducerTemplate()
                         .request("direct:keep", exchange -> {})
                         .getException())
@@ -107,7 +107,7 @@ final class ComponentEngineIT {
     @Test
     void theConsoleShowsItsNodesAndLocks() {
         context.createProducerTemplate().request("direct:keep", exchange -> {});
-        await().atMost(LockContext.SOON) // who has its lock counts as waiting for a moment yet
+        await().atMost(LockContext.SOON) // a new holder briefly still counts as waiting
                 .until(() -> component().engine().get().redlock().waiters() == 0);
         DevConsole console = PluginHelper.getDevConsoleResolver(context).resolveDevConsole("redlock");
 
@@ -127,7 +127,7 @@ final class ComponentEngineIT {
     }
 
     @Test
-    void itIsDownWithoutAQuorumForLongerThanOneTtl(RedisNodes nodes) {
+    void isDownWithoutQuorumUnlessDetailsOnly(RedisNodes nodes) {
         nodes.all().subList(0, 2).forEach(RedisNode::kill);
 
         await().atMost(LockContext.TTL.plus(LockContext.SOON))
@@ -140,7 +140,7 @@ final class ComponentEngineIT {
     }
 
     @Test
-    void itIsGoneWithTheComponent() throws Exception {
+    void unregistersWithTheComponent() throws Exception {
         assertThat(beans()).hasSize(1);
         component().stop();
 

@@ -76,7 +76,7 @@ final class DurationOptionsTest {
     }
 
     @Test
-    void aDurationOfAnEndpointThatNobodyCanReadIsRefusedByName() throws Exception {
+    void namesAnUnreadableEndpointDuration() throws Exception {
         main.start();
 
         assertThatThrownBy(() -> main.getCamelContext().getEndpoint("redlock:x?minHold=20X"))

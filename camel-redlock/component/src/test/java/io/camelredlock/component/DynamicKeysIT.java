@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys that are worked out for each exchange. */
+/** Keys that a route computes for each exchange. */
 @Tag("camel-versions")
 final class DynamicKeysIT extends OneLockContext {
 
@@ -67,7 +67,7 @@ final class DynamicKeysIT extends OneLockContext {
                 "?",
                 "a\nb"
             })
-    void aKeyIsAValueWhateverIsInIt(String key) {
+    void aKeyNeedsNoEscaping(String key) {
         Exchange done = locks.send("direct:key", Map.of("key", key));
 
         assertThat(done.getException()).isNull();
@@ -97,7 +97,7 @@ final class DynamicKeysIT extends OneLockContext {
     }
 
     @Test
-    void optionsMayBeWorkedOutToo() {
+    void optionsMayBeDynamic() {
         Exchange done = locks.send("direct:options", Map.of("key", "k?x", "time", "2s"));
 
         assertThat(done.getException()).isNull();
@@ -107,7 +107,7 @@ final class DynamicKeysIT extends OneLockContext {
     }
 
     @Test
-    void severalKeysArePartedByTheSeparator() {
+    void theSeparatorSplitsKeys() {
         locks.send("direct:two", Map.of("from", "acc/2", "to", "acc 1"));
 
         assertThat(locks.journal.entries()).containsExactly("[acc 1, acc/2]");
@@ -138,7 +138,7 @@ final class DynamicKeysIT extends OneLockContext {
         "redlock:ünï?ttl=2s, ünï",
         "redlock:{x}, {x}"
     })
-    void inAFixedUriPercentStandsForWhatAUriCannotHold(String uri, String name) {
+    void decodesAStaticUri(String uri, String name) {
         RedlockEndpoint endpoint = locks.context.getEndpoint(uri, RedlockEndpoint.class);
 
         assertThat(endpoint.getResource()).isEqualTo(name);

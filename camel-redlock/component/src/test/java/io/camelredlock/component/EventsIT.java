@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The events that Camel's event notifiers are told. */
+/** The events that Camel's event notifiers receive. */
 @Tag("camel-versions")
 final class EventsIT {
 
@@ -57,7 +57,7 @@ final class EventsIT {
     }
 
     @Test
-    void aLeadershipIsGainedAndLostOnceOnAThreadOfItsOwn() throws Exception {
+    void publishesGainAndLossOnce() throws Exception {
         RedlockClusterView view = a.leading("orders");
         await().atMost(SOON).until(() -> has(Kind.GAINED));
         view.setDisabled(true);
@@ -78,7 +78,7 @@ final class EventsIT {
     }
 
     @Test
-    void aLossIsToldAfterTheGainHoweverLongThatTakesToTell() throws Exception {
+    void aLossNeverOvertakesItsGain() throws Exception {
         CompletableFuture<Void> telling = new CompletableFuture<>();
         CompletableFuture<Void> mayGoOn = new CompletableFuture<Void>().completeOnTimeout(null, 30, TimeUnit.SECONDS);
         RedlockLeadershipPolicy slow = new RedlockLeadershipPolicy() {
@@ -121,7 +121,7 @@ final class EventsIT {
     }
 
     @Test
-    void aFollowerHearsWhoLeads(RedisNodes nodes) throws Exception {
+    void aFollowerLearnsTheLeader(RedisNodes nodes) throws Exception {
         try (TestMember b = TestMember.started(nodes, "b")) {
             b.leading("orders");
             a.view("orders");

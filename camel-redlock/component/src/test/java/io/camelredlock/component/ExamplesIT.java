@@ -27,7 +27,7 @@ final class ExamplesIT {
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
-    /** The examples keep the default ttl of ten seconds, and one slow answer too many costs a wait of so long. */
+    /** Allows for a takeover wait, which slow replies can cause. */
     private static final Duration SOON = Duration.ofSeconds(30);
 
     private final Journal journal = new Journal();
@@ -72,7 +72,7 @@ final class ExamplesIT {
 
     @Test
     @Tag("after-camel-4.14")
-    void aMainApplicationWithPropertiesOnlyLeadsAtTheFirstTry() throws Exception {
+    void camelMainLeadsWithPropertiesOnly() throws Exception {
         Main main = new Main();
         main.setPropertyPlaceholderLocations("classpath:examples/cluster-service.properties");
         main.addInitialProperty("redis.nodes", REDIS.nodes().addresses());

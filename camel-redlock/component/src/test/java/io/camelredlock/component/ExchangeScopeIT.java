@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** With which exchange a lock goes where Camel takes an exchange. */
+/** The ownership of a lock when Camel copies or forwards an exchange. */
 @Tag("camel-versions")
 final class ExchangeScopeIT extends OneLockContext {
 
@@ -153,7 +153,7 @@ final class ExchangeScopeIT extends OneLockContext {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("notCarried")
-    void aCopyThatGoesItsOwnWaySeesTheLockButDoesNotOwnIt(String name, Consumer<RouteBuilder> route) throws Exception {
+    void aDetachedCopyDoesNotOwnTheLock(String name, Consumer<RouteBuilder> route) throws Exception {
         start(route);
 
         assertThat(send().getException()).isNull();
@@ -163,7 +163,7 @@ final class ExchangeScopeIT extends OneLockContext {
     }
 
     @Test
-    void theLockMovesToTheExchangeThatSedaGoesOnWith() throws Exception {
+    void theLockMovesThroughSeda() throws Exception {
         start(r -> {
             r.from("direct:start")
                     .to(ACQUIRE)
@@ -185,7 +185,7 @@ final class ExchangeScopeIT extends OneLockContext {
     }
 
     @Test
-    void aCopyHoldsWhatItAcquiresItselfUntilItIsOver() throws Exception {
+    void aCopyOwnsItsAcquisitions() throws Exception {
         start(r -> r.from("direct:start")
                 .to(ACQUIRE)
                 .split(r.header("next"))
@@ -218,7 +218,7 @@ final class ExchangeScopeIT extends OneLockContext {
     }
 
     @Test
-    void theSameLockTwiceInOneExchangeIsReleasedWithTheOuterOne() throws Exception {
+    void theOuterEntryReleases() throws Exception {
         start(r -> r.from("direct:start")
                 .to(ACQUIRE)
                 .to(ACQUIRE)
@@ -241,7 +241,7 @@ final class ExchangeScopeIT extends OneLockContext {
     }
 
     @Test
-    void pooledExchangesStartWithoutTheLocksOfTheirPredecessors() throws Exception {
+    void pooledExchangesInheritNoLocks() throws Exception {
         locks.context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
         Processor before = exchange ->
                 locks.journal.write(Objects.toString(exchange.getProperty(RedlockConstants.LEASE), "clean"));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes that answer but can grant nothing: whoever asks learns that nobody can lead, and why. */
+/** All reports name the cause when the nodes answer but cannot grant. */
 final class FullNodesIT {
 
     @RegisterExtension

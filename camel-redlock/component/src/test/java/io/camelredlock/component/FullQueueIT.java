@@ -10,7 +10,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whose a lock is when a seda queue takes it but not the exchange. */
+/** The ownership of a lock when a full seda queue rejects the exchange. */
 final class FullQueueIT extends OneLockContext {
 
     private static final String QUEUE = "seda:work?size=1&waitForTaskToComplete=Never";
@@ -64,7 +64,7 @@ final class FullQueueIT extends OneLockContext {
     }
 
     @Test
-    void anExchangeThatIsTakenInTheEndHasItsLockThere() {
+    void aRetriedExchangeKeepsItsLock() {
         assertThat(send("direct:again", 3).getException()).isNull();
 
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("3 true"));
@@ -72,7 +72,7 @@ final class FullQueueIT extends OneLockContext {
     }
 
     @Test
-    void aLaterFailureDoesNotTakeTheLockFromWhoGoesOnWithIt() {
+    void aLaterFailureLeavesTheLockWithTheQueue() {
         assertThat(send("direct:later", 4).getException()).hasMessage("on purpose");
 
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("elsewhere begins"));

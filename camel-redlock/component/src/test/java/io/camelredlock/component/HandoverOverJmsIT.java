@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A lease that goes with a message through a broker, from one context to another. */
+/** A message carries a lease through a broker to another context. */
 @ResourceLock("broker")
 final class HandoverOverJmsIT {
 
@@ -52,7 +52,7 @@ final class HandoverOverJmsIT {
                 }
             });
 
-            BROKER.awaitConsumer("orders"); // what is handed over does not wait for long
+            BROKER.awaitConsumer("orders"); // a handed-over lease expires soon
             giver.template().sendBody("direct:give", "an order");
 
             await().atMost(LockContext.SOON).until(() -> taker.journal.entries().size() > 1);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A lease that one context hands over and another adopts: who holds it when, and what is refused. */
+/** One context hands a lease over, and another adopts or refuses it. */
 @Tag("camel-versions")
 final class HandoverStepsIT {
 
@@ -95,7 +95,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void whoGivesHoldsNothingAndTheLockStaysTaken() {
+    void theLockStaysTakenAfterAHandover() {
         Exchange given = giver.send("direct:give");
 
         assertThat(text(given)).startsWith("redlock1.");
@@ -141,7 +141,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void anExchangeThatMustNotChangeThreadsGivesAndTakesOnItsOwn() {
+    void aSynchronousHandoverKeepsItsThread() {
         Exchange taken = take("direct:takeStaying", text(giver.send("direct:giveStaying")));
 
         assertThat(taken.getException()).isNull();
@@ -149,7 +149,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void whatIsRedeliveredIsRefusedWhileItIsHeldAndAfterwards() {
+    void refusesADuplicate() {
         String text = text(giver.send("direct:give"));
         Exchange kept = take("direct:keep", text);
         Lease adopted = kept.getProperty(RedlockConstants.LEASE, Lease.class);
@@ -164,7 +164,7 @@ final class HandoverStepsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"by option", "by header"})
-    void whatIsStaleIsRefused(String how) {
+    void refusesAnExpiredLease(String how) {
         boolean byOption = how.equals("by option");
         String text = text(
                 byOption
@@ -180,7 +180,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void whatHoldsSomethingElseIsRefusedAndStaysForWhoItIsFor() {
+    void refusesAnotherResource() {
         String text = text(giver.send("direct:give"));
 
         refused(take("direct:other", text), Reason.OTHER_RESOURCE);
@@ -189,11 +189,11 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void whatIsOfOtherNodesIsRefusedAndStaysForWhoItIsFor(RedisNodes nodes) throws Exception {
+    void refusesAForeignLease(RedisNodes nodes) throws Exception {
         LockContext stranger = new LockContext(nodes);
         stranger.component().getConfiguration().setNodes(nodes.get(0).address());
         try (stranger) {
-            start(stranger); // first, as what is handed over does not wait for long
+            start(stranger); // first, because a handed-over lease expires soon
             String text = text(giver.send("direct:give"));
             refused(stranger.send("direct:take", Map.of(HEADER, text)), Reason.FOREIGN);
 
@@ -202,7 +202,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void aRouteMayChooseToGoOnWithoutWhatIsGone() {
+    void aRouteMayIgnoreAnExpiredLease() {
         String text = text(giver.send("direct:give"));
         take("direct:take", text);
 
@@ -215,7 +215,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void onlyWhoHoldsCanHandOver() {
+    void onlyTheHolderCanHandOver() {
         assertThat(giver.send("direct:giveNothing").getException()).isInstanceOf(LockNotHeldException.class);
         assertThat(giver.send("direct:giveCopy").getException())
                 .rootCause()
@@ -250,7 +250,7 @@ final class HandoverStepsIT {
     }
 
     @Test
-    void whatUserCodeHandsOverIsNoLoss() throws Exception {
+    void aDirectHandoverIsNoLoss() throws Exception {
         giver.context.addRoutes(new RouteBuilder() {
             @Override
             public void configure() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The header of a hand-over passes where the headers that steer steps do not. */
+/** Transports pass the hand-over header and filter the override headers. */
 final class HandoverTransportTest {
 
     private static final String TEXT = "redlock1.AAAAAAAA";
@@ -42,7 +42,7 @@ final class HandoverTransportTest {
 
     @ParameterizedTest
     @MethodSource("filters")
-    void theStringGoesOutAndComesIn(HeaderFilterStrategy filter) {
+    void passesTheHandoverHeader(HeaderFilterStrategy filter) {
         Exchange exchange = new DefaultExchange(context);
 
         assertThat(filter.applyFilterToCamelHeaders(endpoint.getHandoverHeader(), TEXT, exchange))
@@ -55,7 +55,7 @@ final class HandoverTransportTest {
 
     @ParameterizedTest
     @MethodSource("filters")
-    void whatSteersAStepDoesNotComeIn(HeaderFilterStrategy filter) {
+    void filtersOverrideHeaders(HeaderFilterStrategy filter) {
         assertThat(filter.applyFilterToExternalHeaders(
                         RedlockConstants.OVERRIDE_RESOURCE, "orders", new DefaultExchange(context)))
                 .isTrue();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the health check of a cluster service says, and when it is there. */
+/** The results and the registration of a cluster service's health check. */
 @Tag("camel-versions")
 final class HealthIT {
 
@@ -29,7 +29,7 @@ final class HealthIT {
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
     @Test
-    void leaderAndFollowerAreUpAndSayWhatTheyAre(RedisNodes nodes) throws Exception {
+    void leaderAndFollowerAreUp(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a");
                 TestMember b = TestMember.started(nodes, "b")) {
             a.leading("orders");
@@ -46,7 +46,7 @@ final class HealthIT {
     }
 
     @Test
-    void aLeaderWhoseRouteDidNotStartSaysSo(RedisNodes nodes) throws Exception {
+    void reportsIdleRoutes(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.of(nodes, "a")) {
             a.context.addComponent("broken", new BrokenComponent());
             a.route(new RouteBuilder() {
@@ -91,7 +91,7 @@ final class HealthIT {
     }
 
     @Test
-    void aMemberThatLeavesIsDownUnlessOnlyDetailsAreWanted(RedisNodes nodes) throws Exception {
+    void isDownWhileLeavingUnlessDetailsOnly(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a");
                 TestMember b = TestMember.of(nodes, "b")) {
             b.service.setHealthCheckMode("detailsOnly");

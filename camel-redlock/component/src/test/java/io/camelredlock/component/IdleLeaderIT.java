@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leadership under which nothing works goes to another, if that is wished. */
+/** With resignWhenIdle, a leader resigns if none of its routes works. */
 @Tag("camel-versions")
 final class IdleLeaderIT extends TwoMembers {
 
@@ -28,7 +28,7 @@ final class IdleLeaderIT extends TwoMembers {
     }
 
     @Test
-    void aLeaderWhoseRouteDoesNotStartGivesTheLeadershipAway() throws Exception {
+    void resignsIfTheRouteFailsToStart() throws Exception {
         a.context.addComponent("broken", new BrokenComponent());
         a.route(route("master:orders:broken:queue", "a")).start();
         a.leading("orders");
@@ -107,7 +107,7 @@ final class IdleLeaderIT extends TwoMembers {
     }
 
     @Test
-    void aLeaderWhoseRouteWasStoppedGivesTheLeadershipAway() throws Exception {
+    void resignsIfTheRouteIsSuspended() throws Exception {
         a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(underPolicy("b")).start();
@@ -118,7 +118,7 @@ final class IdleLeaderIT extends TwoMembers {
     }
 
     @Test
-    void aLeaderOneOfWhoseRoutesWorksStays() throws Exception {
+    void staysWhileOneRouteWorks() throws Exception {
         a.route(underPolicy("a"));
         a.route(route("master:orders:timer:other?delay=0&period=20", "other")).start();
         await().atMost(SOON).until(() -> journal.has("a") && journal.has("other"));
@@ -172,7 +172,7 @@ final class IdleLeaderIT extends TwoMembers {
     }
 
     @Test
-    void aTimeInWhichNoRouteCanStartIsRefused() {
+    void rejectsATooShortLimit() {
         assertThatThrownBy(() -> a.service.setResignWhenIdle(1_000))
                 .hasMessageContaining("resignWhenIdle 1000")
                 .hasMessageContaining("2000");

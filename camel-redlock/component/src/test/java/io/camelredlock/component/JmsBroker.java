@@ -30,13 +30,13 @@ final class JmsBroker implements BeforeAllCallback, AfterAllCallback {
         broker.start();
     }
 
-    /** A component whose messages go through it. */
+    /** A component that uses this broker. */
     JmsComponent component() {
         ConnectionFactory connections = new ActiveMQJMSConnectionFactory("vm://0");
         return JmsComponent.jmsComponentAutoAcknowledge(connections);
     }
 
-    /** One that gives back a message whose exchange failed. */
+    /** A component that redelivers the message of a failed exchange. */
     JmsComponent transacted() {
         JmsComponent component = component();
         component.setTransacted(true);
@@ -44,7 +44,7 @@ final class JmsBroker implements BeforeAllCallback, AfterAllCallback {
         return component;
     }
 
-    /** Until somebody takes what comes to the queue. */
+    /** Waits until the queue has a consumer. */
     void awaitConsumer(String name) {
         await().atMost(LockContext.SOON).until(() -> {
             Queue queue = broker.getActiveMQServer().locateQueue(name);

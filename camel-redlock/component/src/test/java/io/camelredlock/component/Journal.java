@@ -9,7 +9,7 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.cluster.CamelClusterEventListener;
 
-/** What happened, by whom, in order; written by the routes under test. Safe for use by several threads. */
+/** Records the actions of the routes under test, in order. Thread-safe. */
 final class Journal {
 
     private final List<String> entries = new CopyOnWriteArrayList<>();
@@ -34,12 +34,12 @@ final class Journal {
         entries.clear();
     }
 
-    /** A step that writes that it was done. */
+    /** A step that records the entry. */
     Processor step(String entry) {
         return exchange -> write(entry);
     }
 
-    /** A step that writes when it begins and when it ends, which is when the latch lets it. */
+    /** A step that records its start, waits for the latch and records its end. */
     Processor workUntil(CountDownLatch latch, String who) {
         return exchange -> {
             write(who + " begins");

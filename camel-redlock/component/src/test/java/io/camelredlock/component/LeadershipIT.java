@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Who leads, as the views of several members tell it. */
+/** The leader, as the views of several members report it. */
 @Tag("camel-versions")
 final class LeadershipIT {
 
@@ -39,7 +39,7 @@ final class LeadershipIT {
     }
 
     @Test
-    void followersNameTheRealLeaderAndNobodyWhenNobodyLeads() throws Exception {
+    void followersKnowTheLeader() throws Exception {
         RedlockClusterView ofA = a.leading("orders");
         RedlockClusterView ofB = b.view("orders");
 
@@ -60,7 +60,7 @@ final class LeadershipIT {
     }
 
     @Test
-    void theNextMemberLeadsAtOnceWhenTheLeaderLeavesInOrder() throws Exception {
+    void anOrderlyStopHandsOverAtOnce() throws Exception {
         RedlockClusterView ofA = a.leading("orders");
         RedlockClusterView ofB = b.view("orders");
         await().atMost(SOON).until(() -> leaderOf(ofB).equals(a.id()));
@@ -119,7 +119,7 @@ final class LeadershipIT {
         RedlockClusterService second = new RedlockClusterService();
         second.setNodes(nodes.addresses());
         second.setKeyPrefix("other:");
-        second.setTtl(2_000); // under a new prefix the nodes are new, and so waited for
+        second.setTtl(2_000); // a new prefix has no marker yet, which causes a takeover wait
         a.context.addService(second);
 
         RedlockClusterView first = a.leading("orders");
@@ -132,7 +132,7 @@ final class LeadershipIT {
     }
 
     @Test
-    void aDisabledViewGivesUpAndGoesOnLookingUntilItIsEnabled() throws Exception {
+    void aDisabledViewOnlyObserves() throws Exception {
         RedlockClusterView ofA = a.leading("orders");
         RedlockClusterView ofB = b.view("orders");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a {@link RedlockLeadershipPolicy} lets through, and with which token. */
+/** The exchanges that a {@link RedlockLeadershipPolicy} admits, and their tokens. */
 @Tag("camel-versions")
 final class LeadershipPolicyIT {
 
@@ -45,7 +45,7 @@ final class LeadershipPolicyIT {
     }
 
     @Test
-    void anExchangeCarriesTheFencingTokenOfTheTermItBeganIn(RedisNodes nodes) throws Exception {
+    void anExchangeCarriesItsTermsToken(RedisNodes nodes) throws Exception {
         policy.setHeader(true);
         a.route(new RouteBuilder() {
             @Override
@@ -71,7 +71,7 @@ final class LeadershipPolicyIT {
     }
 
     @Test
-    void aRouteWithAClusteredRoutePolicyFindsItsNamespaceToo() throws Exception {
+    void findsTheNamespaceOfAClusteredRoute() throws Exception {
         a.route(new RouteBuilder() {
             @Override
             public void configure() throws Exception {

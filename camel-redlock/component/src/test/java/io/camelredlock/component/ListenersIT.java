@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the listeners of a view are told, and when, whatever the others do. */
+/** A view notifies each listener in order and independently of the others. */
 @Tag("camel-versions")
 final class ListenersIT {
 
@@ -51,7 +51,7 @@ final class ListenersIT {
     }
 
     @Test
-    void aListenerThatFailsKeepsNobodyFromLeading() {
+    void aFailingListenerAffectsNoOther() {
         view.addEventListener(onChange(led -> {
             throw new IllegalStateException("a listener's own trouble");
         }));
@@ -64,7 +64,7 @@ final class ListenersIT {
     }
 
     @Test
-    void aNewListenerIsToldThePresentStateOnTheCallersThread() throws Exception {
+    void callsANewListenerAtOnce() throws Exception {
         view.addEventListener(writing("early"));
         assertThat(journal.entries()).containsExactly("early follows");
         view.setDisabled(false);
@@ -76,7 +76,7 @@ final class ListenersIT {
     }
 
     @Test
-    void allListenersAreToldEachGainAndLossInOrder() {
+    void deliversGainsAndLossesInOrder() {
         List<String> names = List.of("one", "two", "three", "four");
         names.forEach(name -> view.addEventListener(writing(name)));
 
@@ -90,7 +90,7 @@ final class ListenersIT {
     }
 
     @Test
-    void aSlowListenerHoldsUpNeitherTheOthersNorTheExtensions() {
+    void aSlowListenerDelaysNothingElse() {
         view.addEventListener(onChange(led -> {
             if (led) {
                 waitForTheEnd();
@@ -107,7 +107,7 @@ final class ListenersIT {
     }
 
     @Test
-    void aListenerMayRemoveItselfAndAddAnotherInItsCallback() {
+    void aCallbackMayChangeTheListeners() {
         view.addEventListener(new CamelClusterEventListener.Leadership() {
             @Override
             public void leadershipChanged(CamelClusterView changed, CamelClusterMember leader) {
@@ -124,7 +124,7 @@ final class ListenersIT {
     }
 
     @Test
-    void aRemovedListenerIsNotWaitedForAndHearsNoMore() {
+    void removingAListenerDoesNotBlock() {
         CamelClusterEventListener stuck = onChange(led -> {
             if (led) {
                 journal.write("stuck");
@@ -167,7 +167,7 @@ final class ListenersIT {
         view.setDisabled(true);
         mayLook.complete(null);
         assertThat(hasLooked).succeedsWithin(SOON);
-        view.setDisabled(false); // the same term, as it is kept until the listener returns
+        view.setDisabled(false); // the term continues, because it drains until the listener returns
         TestMember.awaitLeader(view);
         mayReturn.complete(null);
 
@@ -181,7 +181,7 @@ final class ListenersIT {
         await().atMost(SOON).until(() -> journal.has("one leads"));
 
         a.service.shutdown();
-        view.election().listeners().changed(); // as a late thread of the engine may say
+        view.election().listeners().changed(); // simulates a late callback of the engine
         journal.clear();
         a.service.start();
 
@@ -189,7 +189,7 @@ final class ListenersIT {
     }
 
     @Test
-    void followersAreToldAgainAfterALoss() {
+    void remindsFollowersAfterALoss() {
         view.addEventListener(writing("one"));
         view.setDisabled(false);
         await().atMost(SOON).until(() -> journal.has("one leads"));
@@ -224,7 +224,7 @@ final class ListenersIT {
     }
 
     @Test
-    void nobodyIsToldAnythingOnceTheContextStops() {
+    void staysSilentOnceTheContextStops() {
         view.setDisabled(false);
         TestMember.awaitLeader(view);
         view.addEventListener(writing("one"));
@@ -236,7 +236,7 @@ final class ListenersIT {
         assertThat(journal.entries()).isEmpty();
     }
 
-    /** Without what it was told again, as followers are now and then. */
+    /** Omits the reminders that followers receive. */
     private List<String> changesToldTo(String name) {
         List<String> changes = new ArrayList<>();
         for (String told : journal.entries()) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a failure leaves behind: nothing once it is over, and peace for what handles it until then. */
+/** The loss guard skips error handlers, and applies again after them. */
 final class LockAfterFailureIT extends OneLockContext {
 
     @BeforeEach
@@ -87,7 +87,7 @@ final class LockAfterFailureIT extends OneLockContext {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("failuresThatAreOver")
-    void aLossIsToldAfter(String failure, Consumer<RouteBuilder> route) throws Exception {
+    void reportsALossAfter(String failure, Consumer<RouteBuilder> route) throws Exception {
         start(route);
 
         Exchange done = locks.send("direct:start");
@@ -117,7 +117,7 @@ final class LockAfterFailureIT extends OneLockContext {
     }
 
     @Test
-    void aRouteThatFailedAndIsCalledAgainIsInItsLockOnce() throws Exception {
+    void aRetriedRouteEntersOnce() throws Exception {
         start(r -> {
             r.from("direct:start")
                     .errorHandler(r.defaultErrorHandler().maximumRedeliveries(1).redeliveryDelay(1))
@@ -136,7 +136,7 @@ final class LockAfterFailureIT extends OneLockContext {
     }
 
     @Test
-    void aFailureOfARouteThatHasSentNothingYetIsHandledInPeace() throws Exception {
+    void skipsTheHandlerOfAnEarlyFailure() throws Exception {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("orders");
         start(r -> {

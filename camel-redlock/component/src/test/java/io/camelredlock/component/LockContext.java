@@ -22,18 +22,18 @@ import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/** A Camel context with a redlock component of its own, and somebody else who wants the same locks. Ended with the test. */
+/** A Camel context with a redlock component, and a second engine that competes for the same locks. */
 final class LockContext implements AutoCloseable {
 
     static final Duration TTL = Duration.ofSeconds(3);
 
-    /** On a busy machine answers take longer than the default allows for nodes whose clocks are beyond doubt. */
+    /** With the default, slow replies on a busy machine would look like clock steps. */
     static final double DRIFT_FACTOR = 0.11;
 
     static final Duration SOON = Duration.ofSeconds(10);
 
-    /** On a busy machine a vote takes longer than a short ttl allows for by default, and some tests have one try. */
-    static final Duration NODE_TIMEOUT = TTL.dividedBy(4); // the longest that is allowed
+    /** The default for a short ttl is too tight on a busy machine, and some tests make only one attempt. */
+    static final Duration NODE_TIMEOUT = TTL.dividedBy(4); // the maximum
 
     final DefaultCamelContext context = new DefaultCamelContext();
     final Journal journal = new Journal();
@@ -70,7 +70,7 @@ final class LockContext implements AutoCloseable {
         return this;
     }
 
-    /** Until the first attempts to connect are over: one try to lock does not wait for them as long as they may take. */
+    /** Waits for the first connection attempts, which may take longer than one attempt to lock. */
     static void awaitConnections(RedlockComponent component) {
         Redlock engine = component.engine().get().redlock();
         await().pollInterval(Duration.ofMillis(10))
@@ -78,7 +78,7 @@ final class LockContext implements AutoCloseable {
                 .until(() -> engine.nodeConditions().values().stream().noneMatch("connecting"::equals));
     }
 
-    /** Until every node votes. */
+    /** Waits until every node votes. */
     static void awaitAllNodes(Redlock engine) {
         await().atMost(SOON)
                 .until(() -> engine.nodeConditions().values().stream().allMatch("ok"::equals));
@@ -100,7 +100,7 @@ final class LockContext implements AutoCloseable {
         return template().asyncSend(uri, exchange -> {});
     }
 
-    /** Somebody else's lease, on all nodes, as any of them may be asked; fails if it is held already. */
+    /** Lets the second engine acquire the lock on all nodes. Fails if the lock is taken. */
     Lease heldByOther(String... names) {
         awaitAllNodes(other);
         Lease lease = await().pollDelay(Duration.ZERO)
@@ -133,12 +133,12 @@ final class LockContext implements AutoCloseable {
                         .allMatch(node -> node.get("redlock:" + name).isEmpty()));
     }
 
-    /** A step that writes down whether the lock is held. */
+    /** A step that records whether the lock is held. */
     Processor look(String name) {
         return exchange -> journal.write(isHeld(name) ? "held" : "free");
     }
 
-    /** Whether it was said that copies go on without the lock of their original. */
+    /** Whether the guard has warned of a copy that outlived the lock of its original. */
     boolean hasWarnedOfCopies() {
         return context.getCamelContextExtension().getInterceptStrategies().stream()
                 .anyMatch(strategy -> strategy instanceof LossGuard guard && guard.hasWarned());

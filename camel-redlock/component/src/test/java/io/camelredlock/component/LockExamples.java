@@ -3,7 +3,7 @@ package io.camelredlock.component;
 
 import org.apache.camel.builder.RouteBuilder;
 
-/** The routes of the manual in Java, by name; the manual shows what stands between the tags. */
+/** The manual's Java routes, by name. The manual shows the code between the tags. */
 enum LockExamples {
     key(new RouteBuilder() {
         @Override

@@ -39,7 +39,7 @@ final class LockExamplesIT {
     private final Journal journal = new Journal();
     private final Main main = new Main();
 
-    /** What starts each example, if it does not start by itself, and what it locks. */
+    /** The trigger of each example, if it needs one, and its locks. */
     private static final Map<LockExamples, String> STARTED_BY = Map.of(
             LockExamples.key, "direct:orders",
             LockExamples.choose, "direct:report",
@@ -69,7 +69,8 @@ final class LockExamplesIT {
         main.setInitialProperties(Map.of(
                 "camel.component.redlock.nodes", nodes.addresses(),
                 "camel.component.redlock.driftFactor", String.valueOf(LockContext.DRIFT_FACTOR),
-                "camel.component.redlock.nodeTimeout", "2500")); // some examples have one try, on a busy machine
+                "camel.component.redlock.nodeTimeout",
+                        "2500")); // some examples make only one attempt, and the machine may be busy
     }
 
     @AfterEach
@@ -121,7 +122,7 @@ final class LockExamplesIT {
         });
     }
 
-    /** Which of the example's locks are held. */
+    /** Returns the example's locks that are held. */
     private static String locksOf(RedisNodes nodes, LockExamples example) {
         return LOCKED.getOrDefault(example, List.of()).stream()
                 .filter(name -> nodes.stream()

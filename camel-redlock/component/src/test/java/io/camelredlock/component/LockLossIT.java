@@ -15,7 +15,7 @@ import org.apache.camel.Processor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of an exchange whose lock is lost, and of a lock whose exchange takes long or ends early. */
+/** Lost locks, and the limits minHold and maxHold. */
 @Tag("camel-versions")
 final class LockLossIT extends OneLockContext {
 
@@ -30,7 +30,7 @@ final class LockLossIT extends OneLockContext {
         };
     }
 
-    /** Begins the route's work, takes the lock away from it, and lets it go on. */
+    /** Starts the work, removes its lock and lets the work continue. */
     private Exchange loseTheLockOf(String uri, RedisNodes nodes) {
         CompletableFuture<Exchange> working = locks.sendAsync(uri);
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("work begins"));
@@ -70,7 +70,7 @@ final class LockLossIT extends OneLockContext {
     }
 
     @Test
-    void anOnExceptionHandlesTheLossInPeace(RedisNodes nodes) throws Exception {
+    void onExceptionCanHandleTheLoss(RedisNodes nodes) throws Exception {
         startRoutes(r -> {
             r.onException(LeaseLostException.class)
                     .handled(true)
@@ -87,7 +87,7 @@ final class LockLossIT extends OneLockContext {
     }
 
     @Test
-    void theLossIsToldOnceSoThatARouteCanCatchIt(RedisNodes nodes) throws Exception {
+    void aRouteCanCatchTheLoss(RedisNodes nodes) throws Exception {
         startRoutes(r -> r.from("direct:start")
                 .to("redlock:orders")
                 .doTry()
@@ -183,7 +183,7 @@ final class LockLossIT extends OneLockContext {
     }
 
     @Test
-    void whatGoesOnAfterTheStopIsNotUnlockedButExpires() throws Exception {
+    void aLockInUseExpiresAfterTheStop() throws Exception {
         startRoutes(
                 r -> r.from("direct:start").to("redlock:orders").process(work()).process(locks.journal.step("after")));
         locks.context.getShutdownStrategy().setTimeout(1);

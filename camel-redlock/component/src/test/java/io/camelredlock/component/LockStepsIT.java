@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What each operation does, and what it says. */
+/** The effect and the result headers of each operation. */
 @Tag("camel-versions")
 final class LockStepsIT extends OneLockContext {
 
@@ -78,7 +78,7 @@ final class LockStepsIT extends OneLockContext {
     }
 
     @Test
-    void acquireHoldsUntilTheExchangeIsOverAndSaysWhatItHolds() {
+    void acquireHoldsUntilTheExchangeEnds() {
         Exchange done = locks.send("direct:acquire");
 
         assertThat(done.getException()).isNull();
@@ -118,7 +118,7 @@ final class LockStepsIT extends OneLockContext {
     }
 
     @Test
-    void aRouteMayChooseToGoOnWithout() {
+    void aRouteMayContinueWithoutTheLock() {
         locks.heldByOther("orders");
 
         Exchange done = locks.send("direct:choose", Map.of(RedlockConstants.FENCING_TOKEN, 7L));
@@ -132,7 +132,7 @@ final class LockStepsIT extends OneLockContext {
     }
 
     @Test
-    void notKnowingIsAnotherFailureThanNotGetting(RedisNodes nodes) {
+    void distinguishesNoQuorumFromTaken(RedisNodes nodes) {
         nodes.get(0).kill();
         nodes.get(1).kill();
 
@@ -140,7 +140,7 @@ final class LockStepsIT extends OneLockContext {
     }
 
     @Test
-    void releaseGivesBackBeforeTheExchangeIsOver() {
+    void releaseEndsTheLockEarly() {
         Exchange done = locks.send("direct:cycle");
 
         assertThat(done.getException()).isNull();
@@ -176,7 +176,7 @@ final class LockStepsIT extends OneLockContext {
 
     @ParameterizedTest
     @ValueSource(strings = {"release", "handover"})
-    void whatWasLockedTogetherIsNotGivenAwayInParts(String operation) {
+    void refusesAPartialRelease(String operation) {
         Exchange refused = locks.send("direct:part", Map.of("next", operation));
 
         assertThat(refused.getException()).hasMessageContaining("has locked [a, b] together");
@@ -184,7 +184,7 @@ final class LockStepsIT extends OneLockContext {
     }
 
     @Test
-    void aReleaseWithoutALockTouchesNobodysAndSaysSo() {
+    void aReleaseWithoutALockChangesNothing() {
         Lease theirs = locks.heldByOther("orders");
 
         assertThat(locks.send("direct:release").getException()).isInstanceOf(LockNotHeldException.class);
@@ -247,7 +247,7 @@ final class LockStepsIT extends OneLockContext {
     }
 
     @Test
-    void whatWaitsIsToldWhenTheComponentStops() {
+    void aStopFailsWaitingExchanges() {
         locks.heldByOther("orders");
         CompletableFuture<Exchange> waiting = locks.sendAsync("direct:acquire");
         await().atMost(LockContext.SOON)

@@ -66,7 +66,7 @@ final class LockedBlockIT extends OneLockContext {
     }
 
     @Test
-    void theBlockRunsUnderTheLockAndWhatFollowsDoesNot() throws Exception {
+    void locksOnlyTheBlock() throws Exception {
         start();
 
         assertThat(send("direct:start").getException()).isNull();
@@ -75,7 +75,7 @@ final class LockedBlockIT extends OneLockContext {
     }
 
     @Test
-    void aBlockInABlockIsUnderTheLockOfTheOuterOne() throws Exception {
+    void aNestedBlockReenters() throws Exception {
         start();
 
         assertThat(send("direct:nested").getException()).isNull();
@@ -135,7 +135,7 @@ final class LockedBlockIT extends OneLockContext {
     }
 
     @Test
-    void exchangesOfOneKeyAreDoneOneByOneWithoutAThreadThatWaits() throws Exception {
+    void serializesOneKeyWithoutBlocking() throws Exception {
         start();
 
         List<CompletableFuture<Exchange>> sent = IntStream.range(0, 50)
@@ -151,7 +151,7 @@ final class LockedBlockIT extends OneLockContext {
     }
 
     @Test
-    void aBlockInATransactionIsLockedUntilTheExchangeIsOver() throws Exception {
+    void aTransactionDefersTheRelease() throws Exception {
         locks.start(new RouteBuilder() {
             @Override
             public void configure() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two cluster services in one context, as JMX and the dev console show and steer them. */
+/** MBeans and dev console of two cluster services in one context. */
 @Tag("camel-versions")
 final class ManagementIT {
 
@@ -66,7 +66,7 @@ final class ManagementIT {
     }
 
     @Test
-    void eachServiceAndViewHasAnMBeanOfItsOwnThatIsRight() throws Exception {
+    void eachServiceAndViewHasAnMBean() throws Exception {
         awaitLeader(one.getView("orders"));
         two.getView("bills").setDisabled(true);
 
@@ -98,14 +98,14 @@ final class ManagementIT {
     }
 
     @Test
-    void aLeaderThatResignsLetsAnotherLeadAndCompetesAgain(RedisNodes nodes) throws Exception {
+    void resignsAndCompetesAgain(RedisNodes nodes) throws Exception {
         awaitLeader(one.getView("orders"));
-        awaitCounted(view("one", "orders")); // else there is nothing to lose
+        awaitCounted(view("one", "orders")); // otherwise it has no leadership to lose
         try (TestMember b = TestMember.of(nodes, "b")) {
             b.service.setKeyPrefix("one:");
             b.start();
             RedlockClusterView ofB = b.view("orders");
-            await().atMost(SOON) // since then it waits for its turn, which does not last long
+            await().atMost(SOON) // it has been competing since then
                     .until(() -> leaderOf(ofB).equals(one.views().member().id()));
 
             invoke(view("one", "orders"), "resign");
@@ -148,7 +148,7 @@ final class ManagementIT {
     }
 
     @Test
-    void servicesOfOneNameInTwoContextsOfOneNameAreBothShown(RedisNodes nodes) throws Exception {
+    void showsContextsWithEqualNames(RedisNodes nodes) throws Exception {
         try (DefaultCamelContext other = new DefaultCamelContext()) {
             other.getCamelContextExtension().setName("managed");
             other.addService(service(nodes, "one"));
@@ -177,7 +177,7 @@ final class ManagementIT {
         assertThat(console.supportMediaType(MediaType.JSON)).isTrue();
     }
 
-    /** A gain is counted on another thread than that which leads. */
+    /** Another thread counts the gain, so the count may lag. */
     private void awaitCounted(String view) {
         await().atMost(SOON).until(() -> attribute(view, "Transitions").equals(1));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Locks that are held beyond the exchange that acquired them, and leases that go from one exchange to another. */
+/** Locks that outlive their exchange, and leases that one exchange passes to another. */
 @Tag("camel-versions")
 final class ManualScopeIT {
 
@@ -97,7 +97,7 @@ final class ManualScopeIT {
     }
 
     @Test
-    void whatACalledRouteEnteredIsNotInTheWayOfItsRelease() {
+    void aCalledRouteLeavesNoEntry() {
         first.send("direct:share");
 
         await().atMost(LockContext.SOON).until(() -> !first.journal.entries().isEmpty());
@@ -117,7 +117,7 @@ final class ManualScopeIT {
     }
 
     @Test
-    void whatIsNotPassedIsNotTheirs() {
+    void releaseNeedsThePassedLease() {
         Lease lease = leaseOf(first.send("direct:acquire"));
 
         assertThat(second.send("direct:release").getException()).isInstanceOf(LockNotHeldException.class);

@@ -87,7 +87,7 @@ final class ManyExchangesIT {
     }
 
     @Test
-    void noTwoExchangesOfOneKeyMeetAndNothingIsLeftBehind() {
+    void neverOverlapsOrLeaks() {
         List<CompletableFuture<Exchange>> sent = new ArrayList<>();
         for (int number = 0; number < EXCHANGES; number++) {
             String key = "key " + number % KEYS;

@@ -29,7 +29,7 @@ final class ManyNamespacesIT {
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
     @Test
-    void aThousandNamespacesTakeNeitherAThreadEachNorMuchMemory(RedisNodes nodes) throws Exception {
+    void aThousandNamespacesAreCheap(RedisNodes nodes) throws Exception {
         long threadsBefore = Thread.activeCount();
         long heapBefore = heapInUse();
         Journal journal = new Journal();

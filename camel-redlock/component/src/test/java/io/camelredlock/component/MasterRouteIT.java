@@ -34,7 +34,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void aRouteStopsAndStartsWhileTheLeadershipComesAndGoes() throws Exception {
+    void restartsDuringLeadershipChanges() throws Exception {
         a.route(ticking("a")).start();
         RedlockClusterView view = a.leading("orders");
         CompletableFuture<Void> stopsAndStarts = CompletableFuture.runAsync(() -> {
@@ -147,7 +147,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
-    void startingARouteAgainWhileItDrainsResumesTheSameTerm() throws Exception {
+    void aRestartDuringTheDrainKeepsTheTerm() throws Exception {
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         RedlockClusterView view = a.leading("orders");
         a.service.releaseView(view);
@@ -196,7 +196,7 @@ final class MasterRouteIT extends TwoMembers {
         a.route(ticking("a")).start();
         RedlockClusterView view = a.leading("orders");
 
-        await().atMost(SOON).until(() -> isThere("late Leadership")); // since camel-master has been told
+        await().atMost(SOON).until(() -> isThere("late Leadership")); // counted from the notification of camel-master
         view.setDisabled(true); // within the second that camel-master waits before it starts the consumer
         await().atMost(SOON).until(() -> journal.has("a"));
 
@@ -219,7 +219,7 @@ final class MasterRouteIT extends TwoMembers {
         return TestRoutes.master(namespace, "work", step);
     }
 
-    /** Writes who ticks, and that somebody does who does not lead. */
+    /** Records each tick, and marks the ticks of a follower. */
     private Processor checked(String who, String namespace) {
         return exchange -> {
             RedlockClusterService service = exchange.getContext().hasService(RedlockClusterService.class);

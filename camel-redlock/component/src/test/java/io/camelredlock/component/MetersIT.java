@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** What a member's meters show, and that the dashboard and the alert rules are made of them. */
+/** The meters of a member, and their use in the dashboard and the alert rules. */
 final class MetersIT {
 
     private static final Path MONITORING = Path.of("../../src-docs/monitoring");
@@ -66,7 +66,9 @@ final class MetersIT {
                         .timer()
                         .count())
                 .isZero();
-        assertThat(registry.get("redlock.votes").tag("outcome", "lost").timers()) // others may be cast by now
+        assertThat(registry.get("redlock.votes")
+                        .tag("outcome", "lost")
+                        .timers()) // other kinds of vote may have occurred
                 .hasSize(nodes.all().size())
                 .allSatisfy(timer -> assertThat(timer.count()).isZero());
         assertThat(registry.get("redlock.takeover.waits").timers())
@@ -98,7 +100,7 @@ final class MetersIT {
     }
 
     @Test
-    void aLeadershipLostWithTheNodesIsALossForItsReason(RedisNodes nodes) throws Exception {
+    void countsALossByReason(RedisNodes nodes) throws Exception {
         a.leading("orders");
         nodes.forEach(RedisNode::kill);
 
@@ -166,7 +168,7 @@ final class MetersIT {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** As Prometheus is told them: by type, in base units. */
+    /** The Prometheus names, which depend on the type and the base unit. */
     private static Stream<String> prometheusNames(Meter.Id id) {
         String name = id.getName().replace('.', '_');
         return switch (id.getType()) {
@@ -185,7 +187,7 @@ final class MetersIT {
         return found("\\b(redlock_\\w+)", text);
     }
 
-    /** What Prometheus adds to each sample is known as well. */
+    /** Includes the labels that Prometheus adds to each sample. */
     private Set<String> labels() {
         Set<String> labels = registry.getMeters().stream()
                 .flatMap(meter -> meter.getId().getTags().stream())

@@ -19,7 +19,7 @@ import org.apache.camel.support.LoggingExceptionHandler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What {@code from("redlock:namespace")} tells. */
+/** The events of {@code from("redlock:namespace")}. */
 @Tag("camel-versions")
 final class NamespaceEventsIT extends TwoMembers {
 
@@ -79,7 +79,7 @@ final class NamespaceEventsIT extends TwoMembers {
     }
 
     @Test
-    void whatHappensBeforeAThreadIsFreeIsToldAsNew() throws Exception {
+    void reportsChangesOnceAThreadIsFree() throws Exception {
         a.start();
         CompletableFuture<Void> free = new CompletableFuture<>();
         RedlockComponent component = a.context.getComponent("redlock", RedlockComponent.class);
@@ -95,9 +95,9 @@ final class NamespaceEventsIT extends TwoMembers {
     }
 
     @Test
-    void aGainIsToldThoughTheViewIsNotCalledStarted() throws Exception {
+    void reportsAGainWhileTheViewStarts() throws Exception {
         a.start();
-        a.leading("orders").suspend(); // leads on, as one may that is still being started
+        a.leading("orders").suspend(); // it keeps leading, like a view that is still starting
 
         consume("redlock:orders");
 
@@ -105,7 +105,7 @@ final class NamespaceEventsIT extends TwoMembers {
     }
 
     @Test
-    void whoBeginsToCompeteKnowsTheLeaderStill(RedisNodes nodes) throws Exception {
+    void aNewCandidateStillKnowsTheLeader(RedisNodes nodes) throws Exception {
         a.start();
         b.start();
         b.leading("orders");
@@ -114,7 +114,7 @@ final class NamespaceEventsIT extends TwoMembers {
         watch.start();
         await().atMost(SOON).until(() -> watch.state().leader().equals(Optional.of(b.id())));
 
-        nodes.forEach(RedisNode::freeze); // so that the view hears of nobody yet
+        nodes.forEach(RedisNode::freeze); // keeps the view from learning the leader
         a.view("orders");
 
         assertThat(watch.state().leader()).contains(b.id());
@@ -122,7 +122,7 @@ final class NamespaceEventsIT extends TwoMembers {
     }
 
     @Test
-    void whatIsKnownAtTheStartIsTold() throws Exception {
+    void reportsTheInitialState() throws Exception {
         consume("redlock:orders");
         awaitEntry("memberJoined a");
         a.leading("orders");

@@ -11,7 +11,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the manual promises of a schedule that all members have. */
+/** If all members have the same schedule, one of them handles each tick. */
 final class OncePerTickIT {
 
     @RegisterExtension

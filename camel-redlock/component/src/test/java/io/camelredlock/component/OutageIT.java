@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Members whose nodes are away, in the way, or come back. */
+/** Members whose nodes fail, freeze or return. */
 final class OutageIT {
 
     @RegisterExtension
@@ -57,7 +57,7 @@ final class OutageIT {
     }
 
     @Test
-    void aStopIsBoundedAndFreesTheOtherNodesThoughOneIsFrozen(RedisNodes nodes) throws Exception {
+    void aFrozenNodeDoesNotBlockTheStop(RedisNodes nodes) throws Exception {
         try (TestMember a = patient(nodes.addresses())) {
             RedlockClusterView view = a.leading("orders");
             nodes.get(0).freeze();
@@ -73,7 +73,7 @@ final class OutageIT {
     }
 
     @Test
-    void aStopReturnsWhenTheNodesHaveHeardOfItHoweverFarTheyAre(RedisNodes nodes) throws Exception {
+    void aStopWaitsForDistantNodes(RedisNodes nodes) throws Exception {
         NodeLinks links = nodes.links();
         links.delay(Duration.ofMillis(30));
         try (TestMember a = patient(links.addresses())) {
@@ -115,7 +115,7 @@ final class OutageIT {
     }
 
     @Test
-    void lossIsToldBeforeTheKeysCanExpireThoughNoNodeAnswers(RedisNodes nodes) throws Exception {
+    void reportsALossBeforeTheKeysExpire(RedisNodes nodes) throws Exception {
         try (TestMember a = TestMember.started(nodes, "a")) {
             RedlockClusterView view = a.leading("orders");
             nodes.forEach(RedisNode::freeze);
@@ -125,12 +125,12 @@ final class OutageIT {
                     .until(() -> !view.getLocalMember().isLeader());
 
             nodes.forEach(RedisNode::thaw);
-            await().atMost(TTL.plus(SOON)) // the nodes were out of sight, so another may lead by what they did then
+            await().atMost(TTL.plus(SOON)) // the nodes were unreachable, so a takeover wait may follow
                     .until(() -> view.getLocalMember().isLeader());
         }
     }
 
-    /** Gives the nodes as long to hear of its end as it may, as this machine may be busy. */
+    /** Uses the longest nodeTimeout, so that the release reaches the nodes on a busy machine. */
     private static TestMember patient(String nodes) throws Exception {
         TestMember member = TestMember.of(nodes, "a");
         member.service.setNodeTimeout(TTL.dividedBy(4).toMillis());

@@ -82,7 +82,7 @@ final class PolicyOptionsTest {
     }
 
     @Test
-    void placeholdersInWhatIsSetInJavaAreResolvedWithTheRoute() throws Exception {
+    void resolvesPlaceholdersSetInJava() throws Exception {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("{{kind}}-${header.id}");
         policy.setLanguage("{{language}}");

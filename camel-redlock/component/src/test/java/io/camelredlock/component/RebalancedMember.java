@@ -25,7 +25,7 @@ final class RebalancedMember implements AutoCloseable {
     public static void main(String[] arguments) throws Exception {
         start(TestMember.of(arguments[0], arguments[1]));
         System.out.println("up");
-        boolean unused = new CountDownLatch(1).await(10, TimeUnit.MINUTES); // is killed long before
+        boolean unused = new CountDownLatch(1).await(10, TimeUnit.MINUTES); // the test kills it earlier
     }
 
     static RebalancedMember start(TestMember member) throws Exception {
@@ -46,7 +46,7 @@ final class RebalancedMember implements AutoCloseable {
         return started;
     }
 
-    /** How often it has looked whether all is balanced. */
+    /** The number of rebalancing checks so far. */
     int passes() {
         return passes.get();
     }

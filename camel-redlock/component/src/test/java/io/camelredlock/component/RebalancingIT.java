@@ -45,14 +45,15 @@ final class RebalancingIT {
                 .arguments(nodes.addresses(), "c")
                 .onLine(up::complete)
                 .start()) {
-            await().atMost(SOON.multipliedBy(4)).until(up::isDone); // it is a member before it can take anything
+            await().atMost(SOON.multipliedBy(4))
+                    .until(up::isDone); // it joins the cluster before it can gain a namespace
             assertSpread(a, b, 3, List.of(4L, 4L, 4L));
             assertThat(c.isAlive()).isTrue();
             c.kill();
         }
     }
 
-    /** Within two periods after all see so many members; the first of them has begun when they do. */
+    /** Expects a balance within two periods after all see that many members. The running period counts as the first. */
     private static void assertSpread(RebalancedMember a, RebalancedMember b, int members, List<Long> shares) {
         await().atMost(SOON.multipliedBy(4)).until(() -> members(a) == members && members(b) == members);
         int passesOfA = a.passes();
@@ -70,7 +71,7 @@ final class RebalancingIT {
         return seenBy.member.service.views().member().members().size();
     }
 
-    /** How many namespaces each member leads, as one of them knows. */
+    /** The number of namespaces per leader, as one member sees it. */
     private static Map<String, Long> shares(RebalancedMember seenBy) {
         return RebalancedMember.NAMESPACES.stream()
                 .map(namespace -> TestMember.leaderOf(seenBy.member.peek(namespace)))

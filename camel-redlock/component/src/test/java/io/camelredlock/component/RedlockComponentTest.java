@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which engine a component works with, and what it refuses without asking anybody: there are no nodes here. */
+/** The choice of the engine, and the input that the component rejects before any traffic. No nodes run. */
 @Tag("camel-versions")
 final class RedlockComponentTest {
 
@@ -109,7 +109,7 @@ final class RedlockComponentTest {
     }
 
     @Test
-    void nodesOfItsOwnBesideThoseOfAClusterServiceAreRefused() throws Exception {
+    void rejectsNodesThatDifferFromTheService() throws Exception {
         context.addService(service);
         component.getConfiguration().setNodes(dead(2));
         context.start();
@@ -123,7 +123,7 @@ final class RedlockComponentTest {
     }
 
     @Test
-    void theSameNodesInAnotherSpellingAndOrderAreNoContradiction() throws Exception {
+    void acceptsTheSameNodesInAnySpelling() throws Exception {
         service.setNodes(dead(1, 2));
         context.addService(service);
         component.getConfiguration().setNodes("redis://" + dead(2) + ", " + dead(1).toUpperCase(Locale.ROOT));
@@ -150,7 +150,7 @@ final class RedlockComponentTest {
     }
 
     @Test
-    void optionsThatSayWhatTheClusterServiceHasAreAccepted() throws Exception {
+    void acceptsOptionsEqualToTheService() throws Exception {
         service.setKeyPrefix("app:");
         context.addService(service);
         component.getConfiguration().setKeyPrefix("app:");
@@ -160,7 +160,7 @@ final class RedlockComponentTest {
     }
 
     @Test
-    void noNodesAtAllAreNamedAsWhatIsMissing() {
+    void namesMissingNodes() {
         context.start();
 
         assertThatThrownBy(component.engine()::get).hasMessageContaining("nodes is not set");
@@ -259,8 +259,7 @@ final class RedlockComponentTest {
         "redlock1., UNREADABLE",
         "redlock1.AAAA, UNREADABLE"
     })
-    void whatIsNoHandoverIsRefusedBeforeAnythingIsSent(String text, HandoverRefusedException.Reason reason)
-            throws Exception {
+    void rejectsAnInvalidHandoverString(String text, HandoverRefusedException.Reason reason) throws Exception {
         component.getConfiguration().setNodes(NOBODY);
         context.addRoutes(direct("redlock:a?operation=adopt"));
         context.start();

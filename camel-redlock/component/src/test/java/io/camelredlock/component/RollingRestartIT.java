@@ -24,17 +24,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Members in JVMs of their own are asked to end (SIGTERM) and replaced, one after the other, each with work in flight. Once, or as
- * often as {@code -Dredlock.restarts=20} says.
- */
+/** Replaces busy member JVMs one by one with SIGTERM. {@code -Dredlock.restarts=20} repeats the restart. */
 @Order(1) // the longest class starts first
 final class RollingRestartIT {
 
     private static final Logger LOG = LoggerFactory.getLogger(RollingRestartIT.class);
 
     private static final int RUNS = Integer.getInteger("redlock.restarts", 1);
-    /** Much more than it takes, as all members share a busy machine; but who waits for the keys to expire needs longer. */
+    /** Generous for a busy machine, but shorter than the expiry of the keys. */
     private static final double HAND_OVER_MILLIS = TestMember.TTL.dividedBy(2).toMillis();
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -115,7 +112,7 @@ final class RollingRestartIT {
         }
     }
 
-    /** Asks a member to end while the leader works. If it is the leader, waits until another one leads. */
+    /** Terminates a member while the leader works. If it was the leader, waits for a successor. */
     private void terminate(String name) {
         boolean leads = awaitWork("orders").equals(name);
         long askedNanos = System.nanoTime();
@@ -128,7 +125,7 @@ final class RollingRestartIT {
         }
     }
 
-    /** Waits until a member has ended and whoever leads goes on, or begins. */
+    /** Waits until a member has exited and a leader works. */
     private void awaitEnd(String name) {
         int begun = log.works("orders").size();
         assertThat(member(name).awaitExit(PATIENCE)).isPresent();

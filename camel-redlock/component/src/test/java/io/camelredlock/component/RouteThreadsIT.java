@@ -17,7 +17,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** On which threads routes wait and go on. */
+/** The threads on which routes wait and resume. */
 final class RouteThreadsIT extends OneLockContext {
 
     @BeforeEach
@@ -60,7 +60,7 @@ final class RouteThreadsIT extends OneLockContext {
     }
 
     @Test
-    void aRouteThatHadToWaitGoesOnOnAThreadForRoutes() throws Exception {
+    void resumesOnARouteThread() throws Exception {
         Lease theirs = locks.heldByOther("orders");
         Endpoint free = locks.context.getEndpoint("direct:free");
         try (AsyncProducer producer = free.createAsyncProducer()) {
@@ -113,7 +113,7 @@ final class RouteThreadsIT extends OneLockContext {
     }
 
     @Test
-    void locksOutliveTheirTtlWhileAllThreadsForRoutesAreBlocked(RedisNodes nodes) {
+    void blockedRoutesDoNotDelayExtensions(RedisNodes nodes) {
         List<CompletableFuture<Exchange>> sent =
                 IntStream.range(0, 32).mapToObj(id -> send("direct:busy", id)).toList();
         await().atMost(LockContext.SOON).until(() -> locks.journal.count("work begins") == 32);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member leads only while its context can do the work: neither while it starts, however long that takes, nor suspended. */
+/** A member leads neither while its context starts nor while it is suspended. */
 final class SlowContextIT extends TwoMembers {
 
     /** Longer than a member needs to gain, and than camel-master waits before it starts a consumer. */
@@ -38,7 +38,7 @@ final class SlowContextIT extends TwoMembers {
 
     @ParameterizedTest
     @ValueSource(strings = {"master", "policy"})
-    void aMemberWhoseContextStartsSlowlyWorksAsSoonAsItLeads(String kind) throws Exception {
+    void worksAfterASlowStart(String kind) throws Exception {
         Future<?> start = startUntilRoutesHaveStarted(route(kind, "a"));
 
         await().during(SLOW).atMost(SLOW.plus(SOON)).until(() -> !a.service.isLeader("orders"));
@@ -114,7 +114,7 @@ final class SlowContextIT extends TwoMembers {
     }
 
     @Test
-    void aServiceThatIsAddedToARunningContextCompetesAtOnce() throws Exception {
+    void aLateServiceCompetesAtOnce() throws Exception {
         a.context.start();
         a.addService();
 
@@ -123,7 +123,7 @@ final class SlowContextIT extends TwoMembers {
         await().atMost(SOON).until(() -> journal.has("a"));
     }
 
-    /** Starts the context, which stands still when its routes have started and its startup listeners have been called. */
+    /** Starts the context, and blocks it after its routes and startup listeners. */
     private Future<?> startUntilRoutesHaveStarted(RouteBuilder route) throws Exception {
         CountDownLatch reached = new CountDownLatch(1);
         a.route(route);

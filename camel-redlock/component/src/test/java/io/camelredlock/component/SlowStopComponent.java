@@ -14,7 +14,7 @@ import org.apache.camel.support.DefaultComponent;
 import org.apache.camel.support.DefaultEndpoint;
 import org.apache.camel.support.DefaultProducer;
 
-/** Endpoints whose producers do nothing, and take their time to stop. */
+/** Endpoints whose producers do nothing and stop slowly. */
 final class SlowStopComponent extends DefaultComponent {
 
     private final Duration time;

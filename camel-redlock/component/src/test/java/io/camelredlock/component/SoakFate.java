@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-/** What became of one exchange, seen when it is over. */
+/** The outcome of a completed exchange. */
 enum SoakFate {
-    /** Did its work under its lock and gave it back. */
+    /** The exchange worked under its lock and released it. */
     WELL,
-    /** Failed under its lock and gave it back. */
+    /** The exchange failed under its lock and released it. */
     FAILED,
-    /** Stayed until its lock was lost. */
+    /** The exchange outlived its lock. */
     LOST,
-    /** Got no lock. */
+    /** The exchange got no lock. */
     UNLOCKED,
-    /** Still had its lock, which must not be. */
+    /** The exchange leaked its lock. */
     STILL_HELD
 }

@@ -23,9 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Many exchanges over few keys in three JVMs: some fail, some outstay their lock, and one JVM is killed with all it does and another
- * one takes its place. {@code -Dredlock.long=true} runs ten thousand exchanges over two hundred keys. Says how many of
- * them failed, lost their lock or got none.
+ * Three JVMs run many exchanges over few keys. Some exchanges fail or outlive their lock, and one JVM is killed and
+ * replaced. {@code -Dredlock.long=true} runs 10,000 exchanges over 200 keys.
  */
 @Isolated("keeps all cores busy")
 final class SoakIT {
@@ -45,7 +44,7 @@ final class SoakIT {
     private final Map<SoakFate, Integer> fates = new ConcurrentHashMap<>();
 
     @Test
-    void noTwoWorkOnOneKeyAndNothingIsHeldWhenAllIsOver(RedisNodes nodes) throws Exception {
+    void neverOverlapsOrLeaks(RedisNodes nodes) throws Exception {
         int share = (EXCHANGES + MEMBERS - 1) / MEMBERS;
         List<Member> members = new ArrayList<>();
         try {
@@ -76,7 +75,7 @@ final class SoakIT {
                 .toList();
     }
 
-    /** One JVM, and how far it is. */
+    /** One JVM and its progress. */
     private final class Member implements AutoCloseable {
 
         private final AtomicInteger did = new AtomicInteger();

@@ -18,9 +18,8 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 
 /**
- * One of several JVMs whose exchanges want the same keys. Some exchanges fail, some stay for longer than their lock may be held. Says
- * {@code did} and what became of the exchange as it goes, and {@code done} and how many leases are held when all its exchanges are
- * over; then its engine lives on until the process is ended.
+ * A JVM of {@link SoakIT}. It prints {@code did} with the outcome of each exchange, and finally {@code done} with the
+ * number of held leases. Its engine runs until the process ends.
  */
 final class SoakMember {
 
@@ -28,7 +27,7 @@ final class SoakMember {
 
     private static final String WORKED_UNDER = "WorkedUnder";
     private static final int AT_ONCE = 8;
-    /** So long that keys nobody gives back would outlive the time in which they have to go. */
+    /** Long enough that a leaked key outlives the test's deadline. */
     private static final long MAX_HOLD_MILLIS = 2 * TTL.toMillis();
 
     private final SoakReferee referee;
@@ -70,7 +69,8 @@ final class SoakMember {
     }
 
     private void inside(Exchange exchange) {
-        exchange.setProperty(WORKED_UNDER, exchange.getProperty(RedlockConstants.LEASE)); // which it does not outlive
+        exchange.setProperty(
+                WORKED_UNDER, exchange.getProperty(RedlockConstants.LEASE)); // it ends with the test's process
         String key = exchange.getMessage().getHeader("key", String.class);
         referee.enter(key);
         LockSupport.parkNanos(random.nextInt(5_000_000));

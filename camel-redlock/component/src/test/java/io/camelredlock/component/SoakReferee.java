@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Sees by files that all processes share whether two of them ever worked on one key at once. Knows nothing of locks. A file left by a
- * process that is dead stands for nobody. Safe for use by several processes and threads.
+ * Detects two processes that work on one key, by shared files and independently of the locks. Ignores the files of dead
+ * processes. Thread-safe.
  */
 final class SoakReferee {
 
@@ -46,7 +46,7 @@ final class SoakReferee {
         }
     }
 
-    /** A file that is still empty is that of somebody who died between making and writing it. */
+    /** A file is empty if its process died before writing it. */
     private static boolean isOfTheDead(Path file) throws IOException {
         try {
             String pid = Files.readString(file);

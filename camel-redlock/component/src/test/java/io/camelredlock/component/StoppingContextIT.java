@@ -14,7 +14,7 @@ import org.apache.camel.util.StopWatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a stopping context gives away, and when, if it leads several namespaces. */
+/** A stopping context drains and releases each namespace separately. */
 @Tag("camel-versions")
 final class StoppingContextIT extends TwoMembers {
 
@@ -39,7 +39,7 @@ final class StoppingContextIT extends TwoMembers {
     }
 
     @Test
-    void exchangesInFlightGoOnToTheEndOfTheirRoute() throws Exception {
+    void inflightExchangesComplete() throws Exception {
         a.route(new RouteBuilder() {
                     @Override
                     public void configure() {

@@ -10,11 +10,11 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/** One member of a cluster under test: a Camel context with a cluster service. Ended with the test. */
+/** A Camel context with a cluster service. */
 final class TestMember implements AutoCloseable {
 
     static final Duration TTL = Duration.ofSeconds(3);
-    /** A member that must wait for whoever may still lead takes more than a ttl, and a busy machine takes its time besides. */
+    /** Allows for a takeover wait of one ttl on a busy machine. */
     static final Duration SOON = Duration.ofSeconds(10);
 
     final DefaultCamelContext context = new DefaultCamelContext();
@@ -31,7 +31,7 @@ final class TestMember implements AutoCloseable {
         service.setNodeTimeout(500L); // the default is too short for a busy machine
     }
 
-    /** Not started yet, so that more can be set. */
+    /** Creates a member without starting it. */
     static TestMember of(RedisNodes nodes, String name) {
         return of(nodes.addresses(), name);
     }
@@ -72,14 +72,14 @@ final class TestMember implements AutoCloseable {
                 service.views().peek(namespace).orElseThrow().view();
     }
 
-    /** Waits until this member leads, and gives its view. */
+    /** Waits until this member leads, and returns its view. */
     RedlockClusterView leading(String namespace) throws Exception {
         RedlockClusterView view = view(namespace);
         awaitLeader(view);
         return view;
     }
 
-    /** It waits for one ttl first if its nodes came back, or answer too slowly, and so cannot tell whether somebody leads. */
+    /** Allows for the takeover wait that restarted or slow nodes cause. */
     static void awaitLeader(CamelClusterView view) {
         await().atMost(TTL.plus(SOON)).until(() -> view.getLocalMember().isLeader());
     }

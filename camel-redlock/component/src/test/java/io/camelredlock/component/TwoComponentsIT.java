@@ -9,7 +9,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An exchange that locks through two components, whose locks have nothing to do with each other. */
+/** One exchange locks through two independent components. */
 final class TwoComponentsIT extends OneLockContext {
 
     private final RedlockComponent second = new RedlockComponent();

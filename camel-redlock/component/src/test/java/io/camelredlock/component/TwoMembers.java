@@ -9,13 +9,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What tests of two members of a cluster have in common: the members, not started yet, and what they and their work write. */
+/** The set-up of tests with two members, which the test starts, and their journal. */
 @ExtendWith(RedisNodesExtension.class)
 abstract class TwoMembers {
 
     final Journal journal = new Journal();
 
-    /** For work that goes on until the test lets it end, which is at its own end at the latest. */
+    /** Ends blocked work, at the end of the test at the latest. */
     final CountDownLatch workMayEnd = new CountDownLatch(1);
 
     TestMember a;

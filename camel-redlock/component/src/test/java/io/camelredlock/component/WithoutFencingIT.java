@@ -22,7 +22,7 @@ final class WithoutFencingIT {
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
     @Test
-    void aStepTellsWhatThereIsToTell(RedisNodes nodes) throws Exception {
+    void omitsTheFencingHeader(RedisNodes nodes) throws Exception {
         JedisOptions connection =
                 JedisOptions.builder().nodes(nodes.addresses()).build();
         RedlockOptions rules = RedlockOptions.builder()

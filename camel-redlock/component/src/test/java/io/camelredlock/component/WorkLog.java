@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** What {@link WorkingJvm}s said of their leaderships and exchanges. Safe for use by several threads. */
+/** The leaderships and exchanges that {@link WorkingJvm}s have printed. Thread-safe. */
 final class WorkLog {
 
     /** The end of an exchange that has not ended. */
@@ -16,16 +16,16 @@ final class WorkLog {
 
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
 
-    /** Something a member said. */
+    /** One line of a member's output. */
     record Entry(String what, String namespace, String member, long nanos) {}
 
     /** An exchange. */
     record Work(String member, long beginNanos, long endNanos) {}
 
-    /** A leader follows another one that has worked. */
+    /** A change from a leader that has worked to its successor. */
     record HandOver(String former, String next, long lastEndNanos, long gainNanos) {
 
-        /** From the end of the former leader's last exchange to the gain; below zero if that was still going on. */
+        /** The time from the end of the former leader's last exchange to the gain; negative if they overlap. */
         double millis() {
             return (gainNanos - lastEndNanos) / 1e6;
         }
@@ -42,7 +42,7 @@ final class WorkLog {
                 .map(Entry::member);
     }
 
-    /** All exchanges in the order of their beginnings. */
+    /** All exchanges, ordered by their start. */
     List<Work> works(String namespace) {
         return of("begins", namespace)
                 .map(begin -> new Work(begin.member(), begin.nanos(), endOf(begin)))
@@ -50,7 +50,7 @@ final class WorkLog {
                 .toList();
     }
 
-    /** The exchange that is going on, if the leader works. */
+    /** The running exchange, if any. */
     Optional<Work> current(String namespace) {
         return works(namespace).stream()
                 .filter(work -> work.endNanos() == NOT_ENDED)
@@ -58,7 +58,7 @@ final class WorkLog {
                 .findFirst();
     }
 
-    /** From one leader to the next, in their order. A leader tells the same gain more than once, and may end before it has worked. */
+    /** The changes of leader, in order. A leader may report a gain twice, or stop before it has worked. */
     List<HandOver> handOvers(String namespace) {
         List<Entry> gains = of("gains", namespace)
                 .sorted(Comparator.comparingLong(Entry::nanos))

@@ -7,9 +7,9 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.cluster.CamelClusterEventListener;
 
 /**
- * A member in a JVM of its own, with a long and a short piece of work, each under a namespace of its own. Arguments: the nodes, the
- * member's name, and how long its producers take to stop, in milliseconds. Prints what happens, a line each: {@code up MEMBER}, and {@code gains},
- * {@code begins} and {@code ends} with namespace, member and the monotonic time, which all processes of a machine share.
+ * A member JVM with a long and a short task in separate namespaces. The arguments are the nodes, its name, and the
+ * milliseconds that its producers take to stop. It prints {@code up MEMBER}, and {@code gains}, {@code begins} and
+ * {@code ends} with namespace, member and the machine's monotonic time.
  */
 final class WorkingJvm {
 
@@ -37,7 +37,7 @@ final class WorkingJvm {
         watch(member, "orders");
         watch(member, "bills");
         System.out.println("up " + name);
-        Thread.currentThread().join(); // until it is asked to end
+        Thread.currentThread().join(); // until SIGTERM
     }
 
     private RouteBuilder work(String namespace, Duration time) {

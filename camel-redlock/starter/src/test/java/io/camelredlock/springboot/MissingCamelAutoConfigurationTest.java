@@ -18,7 +18,7 @@ final class MissingCamelAutoConfigurationTest {
             .withPropertyValues("camel.cluster.redlock.nodes=r1:6379");
 
     @Test
-    void anApplicationWithoutCamelIsToldWhatToAdd() {
+    void namesTheMissingDependency() {
         application
                 .withClassLoader(new FilteredClassLoader("org.apache.camel"))
                 .run(context -> assertThat(context)

@@ -61,7 +61,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
     }
 
     @Test
-    void whatIsNotSetKeepsTheServicesDefault() {
+    void keepsTheServicesDefaults() {
         RedlockClusterService defaults = new RedlockClusterService();
         defaults.setNodes("r1:6379");
         application
@@ -73,7 +73,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
     }
 
     @Test
-    void whatTellsSeveralServicesApartArrives() {
+    void bindsIdOrderAndAttributes() {
         application
                 .withPropertyValues(
                         PREFIX + "nodes=r1:6379", PREFIX + "id=mine", PREFIX + "order=7", PREFIX + "attributes.zone=a")
@@ -111,7 +111,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
     }
 
     @Test
-    void whatIsSwitchedOffIsNotMadeOfSystemPropertiesEither() {
+    void disablingAlsoCoversSystemProperties() {
         System.setProperty(PREFIX + "nodes", "r1:6379");
         try {
             application

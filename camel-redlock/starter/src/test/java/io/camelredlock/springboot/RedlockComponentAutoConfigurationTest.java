@@ -61,7 +61,7 @@ final class RedlockComponentAutoConfigurationTest {
     }
 
     @Test
-    void whatIsNotSetKeepsTheComponentsDefault() {
+    void keepsTheComponentsDefaults() {
         application.withPropertyValues(PREFIX + "nodes=r1:6379").run(context -> {
             RedlockConfiguration defaults = new RedlockConfiguration();
             defaults.setNodes("r1:6379");
@@ -74,7 +74,7 @@ final class RedlockComponentAutoConfigurationTest {
     }
 
     @Test
-    void whatIsSwitchedOffIsNotGiven() {
+    void ignoresDisabledProperties() {
         application
                 .withPropertyValues(PREFIX + "nodes=r1:6379", PREFIX + "enabled=false")
                 .run(context -> assertThat(context.getBean(CamelContext.class)

@@ -40,7 +40,7 @@ final class SpringBootLeaderIT {
             await().atMost(Duration.ofSeconds(10)).until(() -> service.isLeader("orders"));
             await().atMost(Duration.ofSeconds(10)).until(() -> TICKS.get() > 0);
         }
-        // a node that was slow to hear of the end keeps its key for the ttl
+        // a node that missed the release keeps its key for the ttl
         await().atMost(Duration.ofSeconds(2))
                 .until(() -> nodes.stream()
                                 .filter(node -> node.keys("*orders").isEmpty())

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class NamespaceStateTest {
 
-    /** Written as leader, a colon, if it is this member, its fencing token, and after a plus each other member. */
+    /** The notation is {@code leader:token+member+member}. Only a leading member has a token. */
     private static NamespaceState state(String text) {
         List<String> members = List.of(text.split("\\+"));
         String[] parts = members.get(0).split(":", -1);
@@ -38,7 +38,7 @@ final class NamespaceStateTest {
         "me:1+you, me:1+they+you+zoe, memberJoined they|memberJoined zoe",
         "you, nobody, leaderChanged nobody"
     })
-    void whatEndsIsToldBeforeWhatBegins(String before, String after, String changes) {
+    void reportsEndingsFirst(String before, String after, String changes) {
         List<String> told = state(before).changesTo(state(after)).stream()
                 .map(change -> change.event() + " " + change.member().orElse("nobody"))
                 .toList();

@@ -44,7 +44,7 @@ final class DurationsTest {
     @ValueSource(
             strings = {"0", "5000", "-1", "5s", "500ms", "1m", "1h30m", "2d", "1d2h3m4s", "1m30s500ms", "3d8h", "27m44s"
             })
-    void whatCamelReadsMeansTheSameHere(String text) {
+    void readsCamelsForms(String text) {
         assertThat(Durations.parse("ttl", text).toMillis()).isEqualTo(TimeUtils.toMilliSeconds(text));
     }
 

@@ -110,7 +110,7 @@ final class EngineOptionsTest {
     }
 
     @Test
-    void whatIsNotSetIsTheEnginesDefault() throws Exception {
+    void keepsTheEnginesDefaults() throws Exception {
         service.setNodes(dead(1));
         service.setMemberId("me");
 

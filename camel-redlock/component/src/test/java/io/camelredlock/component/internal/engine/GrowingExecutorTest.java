@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** How many tasks run at a time. Threads and time are queues, which the test runs. */
+/** The limit of concurrent tasks. Queues replace threads and time. */
 final class GrowingExecutorTest {
 
     private final Queue<Runnable> threads = new ArrayDeque<>();
@@ -27,7 +27,7 @@ final class GrowingExecutorTest {
     }
 
     @Test
-    void soManyRunAtATimeAndTakeWhatWaits() {
+    void queuesTasksBeyondTheLimit() {
         add(5);
         assertThat(threads).hasSize(2);
 
@@ -37,7 +37,7 @@ final class GrowingExecutorTest {
     }
 
     @Test
-    void twiceAsManyRunAfterAWhileInWhichNoneEnded() {
+    void doublesTheLimitAfterAStall() {
         add(9);
 
         checks.remove().run();
@@ -50,7 +50,7 @@ final class GrowingExecutorTest {
     }
 
     @Test
-    void theyAreNoMoreWhileSomeEnd() {
+    void keepsTheLimitWhileTasksFinish() {
         add(3);
         threads.remove().run();
         add(3);
@@ -61,7 +61,7 @@ final class GrowingExecutorTest {
     }
 
     @Test
-    void whenNothingWaitsTheyAreAsManyAsUsual() {
+    void resetsTheLimitWhenIdle() {
         add(9);
         checks.remove().run();
         while (!threads.isEmpty()) {
@@ -74,7 +74,7 @@ final class GrowingExecutorTest {
     }
 
     @Test
-    void aFailureDoesNotTakeAwayATurn() {
+    void continuesAfterAFailedTask() {
         executor.execute(() -> {
             throw new IllegalStateException("on purpose");
         });
@@ -86,7 +86,7 @@ final class GrowingExecutorTest {
     }
 
     @Test
-    void whoeverComesWhenThereAreNoThreadsIsTold() {
+    void rejectsTasksWhenClosed() {
         GrowingExecutor closed = new GrowingExecutor(
                 1,
                 1,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.component.internal.lock.LockEntries.LockEntry;
 import org.junit.jupiter.api.Test;
 
-/** When nobody is in a lock any more. */
+/** The counting of entries into a reentrant lock. */
 final class LockEntriesTest {
 
     private static final LockEntry CALLER = new LockEntry("exchange", "caller");
@@ -16,7 +16,7 @@ final class LockEntriesTest {
     private final LockEntries entries = new LockEntries();
 
     @Test
-    void whoEnteredTwiceIsInUntilItLeftTwice() {
+    void twoEntriesNeedTwoExits() {
         entries.enter(CALLER);
         entries.enter(CALLER);
 
@@ -25,7 +25,7 @@ final class LockEntriesTest {
     }
 
     @Test
-    void whatARouteEnteredIsOverWithIt() {
+    void entriesEndWithTheirRoute() {
         entries.enter(CALLER);
         entries.enter(CALLED);
         entries.enter(CALLED);
@@ -35,7 +35,7 @@ final class LockEntriesTest {
     }
 
     @Test
-    void whoNeverEnteredLeavesForWhoeverWasTheFirst() {
+    void aPassedLeaseRemovesTheFirstEntry() {
         entries.enter(LockEntry.LASTING);
         entries.enter(CALLED);
 
@@ -44,7 +44,7 @@ final class LockEntriesTest {
     }
 
     @Test
-    void aRouteThatWasNotInDoesNotEndWhatSomebodyElseIsEnding() {
+    void aRouteWithoutEntriesEndsNothing() {
         entries.enter(ANOTHER);
 
         assertThat(entries.leave(ANOTHER)).isTrue();

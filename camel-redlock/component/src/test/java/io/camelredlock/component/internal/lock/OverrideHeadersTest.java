@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Durations that come in headers, in whatever form. */
+/** The forms of a duration in a header. */
 class OverrideHeadersTest {
 
     static Stream<Arguments> durations() {
@@ -37,7 +37,7 @@ class OverrideHeadersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"abc", "", "1500.5", "5 parsecs", "s", "1s500"})
-    void whatIsNoDurationIsRefusedByName(String value) {
+    void namesAnUnreadableDuration(String value) {
         assertThatThrownBy(() -> OverrideHeaders.duration("Ttl", value, 1L))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Ttl")
@@ -45,7 +45,7 @@ class OverrideHeadersTest {
     }
 
     @Test
-    void withoutAHeaderTheEndpointsIsTaken() {
+    void defaultsToTheEndpoint() {
         assertThat(OverrideHeaders.duration("Ttl", null, 250L)).isEqualTo(Duration.ofMillis(250));
         assertThat(OverrideHeaders.duration("Ttl", null, null)).isNull();
     }

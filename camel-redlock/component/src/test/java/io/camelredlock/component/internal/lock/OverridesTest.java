@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every header that steers a step is set, in each DSL, to something else than its endpoint says, and read by the step. */
+/** Each override header replaces the endpoint's option, in each DSL. */
 final class OverridesTest {
 
     private static final Path GENERATED =

@@ -112,7 +112,7 @@ final class ClusterServiceDiscoveryTest {
 
     @Test
     @Tag("before-camel-4.22")
-    void environmentVariablesComeBetweenFilesAndSystemProperties() throws Exception {
+    void variablesOverrideOnlyFiles() throws Exception {
         CamelContext context = started(Map.of("camel.cluster.redlock.ttl", "5s"));
         Map<String, String> environment = Map.of(
                 "CAMEL_CLUSTER_REDLOCK_NODES", dead(1),
@@ -194,7 +194,7 @@ final class ClusterServiceDiscoveryTest {
     }
 
     @Test
-    void aMisspelledListOfNodesStopsTheApplicationAndIsNamed() {
+    void namesMisspelledNodes() {
         assertThatThrownBy(() -> started(Map.of("camel.cluster.redlock.node", dead(1))))
                 .hasStackTraceContaining("node=" + dead(1));
     }
@@ -221,7 +221,7 @@ final class ClusterServiceDiscoveryTest {
     }
 
     @Test
-    void aDurationThatNobodyCanReadStopsTheApplicationAndIsNamed() {
+    void namesAnUnreadableDuration() {
         assertThatThrownBy(() -> started(
                         Map.of("camel.cluster.redlock.nodes", dead(1), "camel.cluster.redlock.node-timeout", "fast")))
                 .hasStackTraceContaining("nodeTimeout: 'fast' is not a duration")

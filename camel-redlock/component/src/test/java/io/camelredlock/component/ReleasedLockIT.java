@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A lock that was given back, by whomever, covers nothing any more. */
-final class GivenBackIT extends OneLockContext {
+/** No exchange can re-enter a released lock. */
+final class ReleasedLockIT extends OneLockContext {
 
     private Exchange send(Consumer<RouteBuilder> route) throws Exception {
         locks.start(new RouteBuilder() {
@@ -59,8 +59,8 @@ final class GivenBackIT extends OneLockContext {
     }
 
     @Test
-    void aCopyDoesNotEnterTheBlockThatItsOriginalHasLeft() throws Exception {
-        assertThat(send(GivenBackIT::inABlock).getException()).isNull();
+    void aCopyCannotEnterAFinishedBlock() throws Exception {
+        assertThat(send(ReleasedLockIT::inABlock).getException()).isNull();
         locks.awaitFree("orders");
         Lease theirs = locks.heldByOther("orders");
 
@@ -71,7 +71,7 @@ final class GivenBackIT extends OneLockContext {
     }
 
     @Test
-    void aCopyDoesNotEnterWhatIsKeptForItsShortestTimeOnly() throws Exception {
+    void aCopyCannotEnterDuringMinHold() throws Exception {
         assertThat(send(r -> r.from("direct:start")
                                 .to("redlock:orders?minHold=60s")
                                 .wireTap("direct:copy")
@@ -86,7 +86,7 @@ final class GivenBackIT extends OneLockContext {
 
     @ParameterizedTest
     @ValueSource(strings = {"exchange", "manual"})
-    void whoReleasedTheLeaseItselfAcquiresAnew(String scope) throws Exception {
+    void reacquiresAfterADirectRelease(String scope) throws Exception {
         Exchange done = send(r -> r.from("direct:start")
                 .to("redlock:orders?scope=" + scope)
                 .process(exchange -> exchange.getProperty(RedlockConstants.LEASE, Lease.class)

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What parts of an exchange, and other copies that it waits for, may lock. */
-final class SharedWorkIT extends OneLockContext {
+/** Locks in the parts of an exchange, and in other copies that it waits for. */
+final class SharedUnitOfWorkIT extends OneLockContext {
 
     private Exchange send(String body, Consumer<RouteBuilder> route) throws Exception {
         startRoutes(route);
@@ -52,7 +52,7 @@ final class SharedWorkIT extends OneLockContext {
     }
 
     @Test
-    void whoWaitsForAnotherPartThatKeepsItsLockIsToldSo() throws Exception {
+    void namesThePartThatKeepsTheLock() throws Exception {
         CyclicBarrier both = new CyclicBarrier(2);
         Exchange done = send(
                 "a,a",
@@ -71,7 +71,7 @@ final class SharedWorkIT extends OneLockContext {
     }
 
     @Test
-    void partsThatComeInTurnMayLockTheSame() throws Exception {
+    void sequentialPartsShareALock() throws Exception {
         Exchange done = send(
                 "a,b,a",
                 r -> r.from("direct:start")
@@ -107,7 +107,7 @@ final class SharedWorkIT extends OneLockContext {
     }
 
     @Test
-    void partsThatRunSideBySideInALoopWithCopiesKeepEachOtherOut() throws Exception {
+    void parallelPartsInALoopExcludeEachOther() throws Exception {
         Exchange done = send(
                 "a,a",
                 r -> r.from("direct:start")
@@ -129,7 +129,7 @@ final class SharedWorkIT extends OneLockContext {
     }
 
     @Test
-    void aPartDoesNotWaitForTheLockOfTheExchangeThatWaitsForIt() throws Exception {
+    void aPartCannotWaitForItsParent() throws Exception {
         Exchange done = send(
                 "a",
                 r -> r.from("direct:start")
@@ -219,7 +219,7 @@ final class SharedWorkIT extends OneLockContext {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("copiesThatNobodyWaitsFor")
-    void aCopyThatNobodyWaitsForHasTheLockInItsTurn(String name, Consumer<RouteBuilder> route) throws Exception {
+    void aDetachedCopyWaitsForTheLock(String name, Consumer<RouteBuilder> route) throws Exception {
         Exchange done = send("a", r -> {
             r.from("direct:copy").to("redlock:orders").process(locks.journal.step("in turn"));
             route.accept(r);
@@ -230,7 +230,7 @@ final class SharedWorkIT extends OneLockContext {
     }
 
     @Test
-    void whoGoesOnWithWhatALockedRouteGaveHasItsOwnLockOnly() throws Exception {
+    void aResultCarriesNoEndedLock() throws Exception {
         Exchange done = send("a", r -> {
             r.from("direct:start")
                     .to("redlock:orders")
