@@ -21,11 +21,12 @@ class SkippedTestsTest {
                   <testcase classname="a.ProxyIT"><skipped message="needs twemproxy"/></testcase>
                   <testcase classname="a.ProxyIT"><skipped>a.TestAbortedException: Assumption failed: needs twemproxy
                     at a.ProxyIT.run</skipped></testcase>
+                  <testcase classname="a.ProxyIT$Nested"><skipped message="needs twemproxy"/></testcase>
                 </testsuite>
                 """);
 
         assertThat(SkippedTests.list(project, Instant.EPOCH))
-                .isEqualTo("Skipped tests:\n  needs twemproxy\n    2 in ProxyIT\n");
+                .isEqualTo("Skipped tests:\n  needs twemproxy\n    2 in ProxyIT\n    1 in ProxyIT$Nested\n");
         assertThat(SkippedTests.list(project, Instant.now().plusSeconds(60))).isEqualTo("No test was skipped.\n");
     }
 }
