@@ -10,6 +10,8 @@ import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.apache.camel.support.EndpointHelper;
 import org.apache.camel.support.component.PropertyConfigurerSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The one reader of options, for URIs, beans, camel-main and Spring Boot. It parses the text and leaves setting the
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class OptionConfigurer extends PropertyConfigurerSupport
         implements GeneratedPropertyConfigurer, PropertyConfigurerGetter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OptionConfigurer.class);
 
     private final PropertyConfigurer setters;
     private final PropertyConfigurerGetter getters;
@@ -35,6 +39,10 @@ public class OptionConfigurer extends PropertyConfigurerSupport
             @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
         if (context != null) {
             SensitiveOptions.mask(context, name);
+        }
+        // Trimming would separate this member from running members that have the same value.
+        if (name.matches("(?i)keyPrefix|clusterId") && String.valueOf(value).matches(".*(\\s#.*|[\\s\"'])")) {
+            LOG.warn("{} is [{}], including spaces, quotes or comments; all members need the same value", name, value);
         }
         Class<?> type = getOptionType(name, ignoreCase);
         Object converted = value;

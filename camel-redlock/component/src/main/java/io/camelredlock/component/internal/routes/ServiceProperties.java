@@ -36,13 +36,21 @@ final class ServiceProperties {
 
     ServiceProperties(CamelContext context, Map<String, String> environment, Properties system) {
         this.context = context;
-        read(context.getPropertiesComponent().loadProperties(key -> key.startsWith(PREFIX)));
+        read(context.getPropertiesComponent().loadProperties(ServiceProperties::isOption));
         environment.forEach((variable, value) -> {
             if (variable.startsWith(VARIABLE_PREFIX)) {
                 read(optionOf(variable), value);
             }
         });
         read(system);
+    }
+
+    /** Camel keeps a byte order mark in the first key. Applying that line now could change the keys of a running cluster. */
+    private static boolean isOption(String key) {
+        if (key.startsWith("\uFEFF" + PREFIX) || key.startsWith("\u00EF\u00BB\u00BF" + PREFIX)) {
+            LOG.warn("The property {} is ignored: save its file without a byte order mark", key);
+        }
+        return key.startsWith(PREFIX);
     }
 
     /** Empty if the properties describe no service or disable it. */

@@ -2,11 +2,16 @@
 package io.camelredlock.component.internal.routes;
 
 import static io.camelredlock.component.DeadNodes.dead;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.jedis.WireProtocol;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -17,6 +22,7 @@ import org.apache.camel.support.jsse.SSLContextParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -244,5 +250,24 @@ final class ClusterServiceDiscoveryTest {
                         "camel.cluster.redlock.nodes", dead(1, 1), "camel.cluster.redlock.password", "very-secret")))
                 .hasStackTraceContaining("each server votes once")
                 .satisfies(refusal -> assertThat(refusal.toString()).doesNotContain("very-secret"));
+    }
+
+    @Test
+    @Tag("before-camel-4.22")
+    void warnsOfAByteOrderMarkAndOfACommentInAValue(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("app.properties"),
+                "\uFEFFcamel.cluster.redlock.ttl = 4s\r\ncamel.cluster.redlock.key-prefix = shop: # ours\r\n");
+        main.setPropertyPlaceholderLocations("file:" + file);
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream usual = System.err;
+        System.setErr(new PrintStream(log, true, UTF_8));
+        try {
+            started(Map.of("camel.cluster.redlock.nodes", dead(1)));
+        } finally {
+            System.setErr(usual);
+        }
+
+        assertThat(log.toString(UTF_8)).contains("ttl is ignored", "byte order mark", "keyPrefix is [shop: # ours]");
     }
 }
