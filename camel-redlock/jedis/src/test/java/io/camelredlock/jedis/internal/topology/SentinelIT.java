@@ -115,8 +115,14 @@ class SentinelIT {
         });
         MasterFault.CUT_OFF.inject(nodes.replication(), 0);
 
-        members.assertLasts(members.awaitTermAfter(first), TTL.dividedBy(2));
+        // After a slow fail-over, another member may have begun a short term on the old master.
+        long next = patiently().until(() -> members.awaitTermAfter(first), term -> term > lastTermOn(nodes.get(0)));
+        members.assertLasts(next, TTL.dividedBy(2));
         awaitCondition(members.engine(0), "no majority of the Sentinels");
+    }
+
+    private static long lastTermOn(RedisNode master) {
+        return Long.parseLong(master.ask(jedis -> jedis.hget("{redlock-leader:orders}:meta", "c")));
     }
 
     private void frozenSentinels(RedisNodes nodes, Members members) {
@@ -176,7 +182,7 @@ class SentinelIT {
         String address = nodes.get(0).address();
         EarlierRelease.createUser(nodes.get(0));
         Redlock both = members.connect(on(nodes.addresses()).previousNodes(address));
-        Redlock after = members.connect(on(nodes.addresses()));
+        Redlock after = awaitVotes(members.connect(on(nodes.addresses())));
         try (VersionedMember released = VersionedMember.released(
                 new OwnershipLog(), "nodes=" + address + " ttl=4000 " + EarlierRelease.LOGIN)) {
             assertThat(released.ask("acquire")).isEqualTo("true");

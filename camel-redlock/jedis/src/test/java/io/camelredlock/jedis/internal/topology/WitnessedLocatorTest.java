@@ -88,17 +88,30 @@ final class WitnessedLocatorTest implements Ticker {
         assertThat(locator.bind().isValid()).isTrue();
     }
 
+    /** S-M5. A Sentinel lists the peers from its file as if it had heard them at its start. */
+    @Test
+    void aHelloFromTheStartDoesNotCount() throws IOException {
+        FakeWitness one = witness();
+        FakeWitness other = witness();
+        one.restart(paired("one", "other", Duration.ZERO));
+        other.restart(paired("other", "one", Duration.ofHours(1)));
+        MasterLocator locator = locate("redis-sentinel://" + one.address() + "," + other.address() + "#m");
+        other.awaitPolls();
+        assertThatThrownBy(locator::bind).hasMessageContaining("still needs a hello");
+
+        other.restart(paired("other", "one", Duration.ZERO));
+        awaitMandate(locator);
+    }
+
     /** S-K2. */
     @Test
     void aClusterNodeAloneGivesNoMandate() throws IOException {
         FakeWitness master = witness();
         FakeWitness replica = witness();
         cluster("own", master, replica);
-        MasterLocator locator = locate("redis-cluster://" + master.address());
-        awaitMandate(locator);
-
         replica.restart(subcommand -> "");
-        pass(TTL, master);
+        MasterLocator locator = locate("redis-cluster://" + master.address());
+        replica.awaitPolls();
 
         assertThatThrownBy(locator::bind).hasMessageContaining("no majority");
     }
@@ -156,6 +169,16 @@ final class WitnessedLocatorTest implements Ticker {
             case "SENTINELS" -> List.of();
             case "MASTER" -> List.of("flags", "master", "config-epoch", epoch);
             default -> List.of("master.invalid", 1);
+        };
+    }
+
+    private static Function<String, Object> paired(String id, String peer, Duration silence) {
+        List<?> fields =
+                List.of("runid", peer, "ip", "peer.invalid", "port", 1, "last-hello-message", silence.toMillis());
+        return subcommand -> switch (subcommand) {
+            case "MYID" -> id;
+            case "SENTINELS" -> List.of(fields);
+            default -> sentinel(id, 1).apply(subcommand);
         };
     }
 
