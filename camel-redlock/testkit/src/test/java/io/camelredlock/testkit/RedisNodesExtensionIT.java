@@ -158,6 +158,7 @@ class RedisNodesExtensionIT {
 
         @Test
         @ExtendWith(RedisNodesExtension.class)
+        @SuppressWarnings("DoNotCallSuggester")
         void cannot() {
             throw Unavailable.because("there is no embedded Redis for Windows 11");
         }

@@ -79,7 +79,7 @@ final class LeaderSafetyIT {
         });
 
         Random random = new Random(14);
-        for (int flap = 0; flap < 50 || flap < 500 && terms(one, other) <= 5; flap++) { // a busy machine needs more
+        for (int flap = 0; flap < 50 || (flap < 500 && terms(one, other) <= 5); flap++) { // a busy machine needs more
             NodeLinks leaders = one.isLeader() ? links[0] : links[1];
             leaders.cut();
             Engines.pass(Duration.ofMillis(random.nextInt(350)));

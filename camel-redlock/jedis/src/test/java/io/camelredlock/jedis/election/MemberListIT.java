@@ -89,7 +89,7 @@ class MemberListIT {
             assertThat(ids(seen)).containsExactly("crashed");
             assertThat(seen.members().get(0).remainingMillis()).isLessThanOrEqualTo(3 * Conversation.TTL_MILLIS);
             Double cut = redis.ask(jedis -> jedis.zscore(KEY, "crashed"));
-            assertThat(cut).isLessThan(ends);
+            assertThat(cut).isLessThan((double) ends);
         }
     }
 

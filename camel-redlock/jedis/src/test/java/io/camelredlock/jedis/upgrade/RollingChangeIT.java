@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The nodes of a running deployment, and its longest ttl, are changed by restarting its members one by one, twice (S-N3). */
+@SuppressWarnings("FutureReturnValueIgnored") // Some calls run only for their effect.
 final class RollingChangeIT {
 
     private static final Duration TTL = Duration.ofSeconds(1);

@@ -35,7 +35,7 @@ public record NodeAddress(String host, int port, boolean tls) {
         }
 
         Matcher form = FORM.matcher(address);
-        if (!form.matches() || form.group(1) == null && form.group(3) == null) {
+        if (!form.matches() || (form.group(1) == null && form.group(3) == null)) {
             throw new IllegalArgumentException(option + ": '" + address
                     + "' must be host:port, redis://host:port or rediss://host:port" + hint(address));
         }

@@ -111,7 +111,7 @@ public record NodeInfo(InfoReply fields, String error, String missing, boolean i
     }
 
     private static boolean isTooOld(String version) {
-        String[] parts = version.split("\\.");
+        String[] parts = version.split("\\.", -1);
         if (parts.length < 2 || !parts[0].matches("\\d{1,4}") || !parts[1].matches("\\d{1,4}")) {
             return false; // A compatible server may number its releases in another way.
         }

@@ -20,6 +20,7 @@ public enum RedisCommand implements ProtocolCommand {
     SUBSCRIBE,
     UNSUBSCRIBE;
 
+    @SuppressWarnings("ImmutableEnumChecker") // Jedis only reads the array.
     private final byte[] raw = name().getBytes(StandardCharsets.US_ASCII);
 
     @Override

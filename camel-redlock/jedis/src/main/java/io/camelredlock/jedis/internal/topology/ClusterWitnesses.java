@@ -37,7 +37,7 @@ public final class ClusterWitnesses {
     }
 
     public MasterLocator locator(Cell cell) {
-        return cells.get(cell.ordinal());
+        return cells.get(List.of(Cell.values()).indexOf(cell));
     }
 
     private synchronized void recount() {

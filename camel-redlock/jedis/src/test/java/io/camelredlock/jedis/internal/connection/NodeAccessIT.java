@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 
 /** Successful and failed authentication. */
 @Tag("servers")
@@ -79,7 +80,7 @@ class NodeAccessIT extends SingleNodeFixture {
         conversation.ask(release("job", MINE));
         try (Jedis control = redis.jedis()) {
             control.configSet("requirepass", "changed");
-            control.sendCommand(() -> "CLIENT".getBytes(), "KILL", "TYPE", "normal", "SKIPME", "yes");
+            control.sendCommand(Protocol.Command.CLIENT, "KILL", "TYPE", "normal", "SKIPME", "yes");
 
             conversation.awaitCondition("authentication failed");
             control.configSet("requirepass", SECRET);

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A proxy that rewrites lines of INFO to imitate another product or a provider. */
+@SuppressWarnings("FutureReturnValueIgnored") // The tasks end by an exception when their sockets close.
 final class InfoMask implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Calls run in order and at most once, even when a node falls silent (S-C1, S-C2, S-C3). */
+@SuppressWarnings("FutureReturnValueIgnored") // Some calls run only for their effect.
 class NodeOrderIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 
 /** A server that cannot grant gives a reason instead of a vote, and votes again after it recovers. */
 class NodeStatesIT {
@@ -144,7 +145,7 @@ class NodeStatesIT {
         try (Jedis control = redis().jedis()) {
             control.configSet("maxclients", "1");
             long before = rejected(control);
-            control.sendCommand(() -> "CLIENT".getBytes(), "KILL", "TYPE", "normal", "SKIPME", "yes");
+            control.sendCommand(Protocol.Command.CLIENT, "KILL", "TYPE", "normal", "SKIPME", "yes");
 
             conversation.awaitCondition("limit is reached");
             assertThat(acquire().reason()).startsWith("not connected: it refuses connections");

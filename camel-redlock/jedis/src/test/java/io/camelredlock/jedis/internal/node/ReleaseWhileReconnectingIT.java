@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A node refuses commands until it has checked a new connection. A release from that time still arrives (S-C3). */
+@SuppressWarnings("FutureReturnValueIgnored") // Some calls run only for their effect.
 final class ReleaseWhileReconnectingIT implements NodeListener {
 
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();

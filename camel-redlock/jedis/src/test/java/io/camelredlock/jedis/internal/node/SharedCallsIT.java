@@ -114,7 +114,7 @@ class SharedCallsIT {
     void anErrorFailsOnlyItsOwnLease(String deleted, String damage, String reason) {
         run(acquire("good1", token(1)), acquire("bad", token(2)));
         redis.command("DEL", deleted);
-        String[] words = damage.split(" ");
+        String[] words = damage.split(" ", -1);
         redis.command(words[0], Arrays.copyOfRange(words, 1, words.length));
         try {
             List<Answer> taken = run(acquire("bad", token(3)), acquire("good2", token(4)));

@@ -34,7 +34,6 @@ class ScriptsIT extends SingleNodeFixture {
 
     private static final String KEY = "redlock:job";
     private static final String META = "{redlock:job}:meta";
-    private static final String CONFIG = "redlock-node:config";
 
     private Conversation conversation;
 

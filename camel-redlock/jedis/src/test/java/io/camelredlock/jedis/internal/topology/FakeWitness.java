@@ -16,6 +16,7 @@ import redis.clients.jedis.util.RedisInputStream;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** A Sentinel or cluster node with scripted replies, for states that real servers reach only by accident. */
+@SuppressWarnings("FutureReturnValueIgnored") // The tasks end by an exception when their sockets close.
 final class FakeWitness implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 import redis.clients.jedis.Jedis;
 
 /** Fail-overs and resharding of real clusters. {@link Members} fails a scenario in which two lead at once. */
+@SuppressWarnings("EnumOrdinal") // Spreads the faults over the shards.
 class RedisClusterIT {
 
     @TestFactory

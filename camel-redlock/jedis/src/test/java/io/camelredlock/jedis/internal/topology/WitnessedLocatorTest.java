@@ -111,9 +111,10 @@ final class WitnessedLocatorTest implements Ticker {
         cluster("own", master, replica);
         replica.restart(subcommand -> "");
         MasterLocator locator = locate("redis-cluster://" + master.address());
-        replica.awaitPolls();
 
-        assertThatThrownBy(locator::bind).hasMessageContaining("no majority");
+        patiently()
+                .untilAsserted(() -> assertThatThrownBy(locator::bind)
+                        .hasMessageContainingAll("no majority", "last named", "does not include itself"));
     }
 
     @Test

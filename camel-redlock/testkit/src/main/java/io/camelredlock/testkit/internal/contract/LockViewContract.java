@@ -13,6 +13,7 @@ import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 /** The view as a lock that belongs to a thread. */
+@SuppressWarnings("LockNotBeforeTry") // The fixture closes the engines, which frees their locks.
 public interface LockViewContract extends Contract {
 
     @Test

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Waiting for a lock that another engine holds. */
@@ -140,7 +141,7 @@ public interface WaitingContract extends Contract {
         for (int i = 0; i < 50; i++) {
             CompletableFuture<Optional<Lease>> cancelled = redlock.acquireAsync(patient(redlock));
             if (i % 2 == 0) {
-                Thread.yield(); // lets some acquisitions finish first
+                LockSupport.parkNanos(100_000); // lets some acquisitions finish first
             }
             if (!cancelled.cancel(true)) {
                 cancelled.join().orElseThrow().release();

@@ -131,7 +131,8 @@ public final class ClusterShards extends Shards {
                 .lines()
                 .map(line -> line.split(" "))
                 .filter(fields -> fields.length > 8)
-                .map(fields -> new NamedMaster(Integer.parseInt(fields[1].split("[:@]")[1]), Long.parseLong(fields[6])))
+                .map(fields ->
+                        new NamedMaster(Integer.parseInt(fields[1].split("[:@]", -1)[1]), Long.parseLong(fields[6])))
                 .filter(named -> pair(shard).stream().anyMatch(server -> server.port() == named.port()))
                 .findAny();
     }
