@@ -201,17 +201,6 @@ class ElectionTest {
     }
 
     @Test
-    void aPauseEndsTheTermWithoutATimer() {
-        a.election.start();
-        cluster.pass(Duration.ofMillis(20));
-
-        cluster.time().pause(TTL);
-
-        assertThat(a.election.isLeader()).isFalse();
-        assertThat(a.election.fencingToken()).isEmpty();
-    }
-
-    @Test
     void theElectionSurvivesEveryOutage() {
         startBoth();
 
@@ -271,30 +260,5 @@ class ElectionTest {
         }
 
         assertThat(a.events).containsExactly("gained");
-    }
-
-    @Test
-    void restartAnyNumberOfTimes() {
-        for (int i = 0; i < 50; i++) {
-            a.election.start();
-            cluster.pass(Duration.ofMillis(20));
-            assertThat(a.election.isLeader()).isTrue();
-            cluster.await(a.election.stop(CompletableFuture.completedFuture(null)));
-            assertThat(cluster.servers()).noneMatch(server -> server.isHeld(ORDERS));
-        }
-        cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.time().timers()).isZero();
-    }
-
-    @Test
-    void stopAtAnyMomentLeavesNoKey() {
-        for (int micros = 0; micros < 2000; micros += 50) {
-            a.election.start();
-            cluster.pass(Duration.ofNanos(micros * 1000L));
-            a.election.stop(CompletableFuture.completedFuture(null));
-            cluster.pass(Duration.ofMillis(20));
-
-            assertThat(cluster.servers()).as("after %s us", micros).noneMatch(server -> server.isHeld(ORDERS));
-        }
     }
 }

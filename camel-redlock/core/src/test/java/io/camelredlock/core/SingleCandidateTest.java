@@ -17,22 +17,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life cycle of one member's election, without rivals. */
-class ElectionLifeTest {
+class SingleCandidateTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
+    private static final Resource ORDERS = Resource.leadership("orders");
     private static final Duration MOMENT = Duration.ofMillis(50);
 
     private final ModelCluster cluster = new ModelCluster(3);
     private final Member member = cluster.member("a");
     private final List<Loss> lost = new ArrayList<>();
 
-    private LeaderElection leading(String namespace) {
-        LeaderElection election = member.redlock().election(namespace, new ElectionListener() {
+    private LeaderElection election(String namespace) {
+        return member.redlock().election(namespace, new ElectionListener() {
             @Override
             public void lost(LeaderElection ended, Loss loss) {
                 lost.add(loss);
             }
         });
+    }
+
+    private LeaderElection leading(String namespace) {
+        LeaderElection election = election(namespace);
         election.start();
         cluster.pass(Duration.ofMillis(5));
         assertThat(election.isLeader()).isTrue();
@@ -97,6 +102,45 @@ class ElectionLifeTest {
             System.gc();
             return over.stream().filter(each -> each.get() != null).count() < 5;
         });
+    }
+
+    @Test
+    void aPauseEndsTheTermWithoutATimer() {
+        LeaderElection election = election("orders");
+        election.start();
+        cluster.pass(Duration.ofMillis(20));
+
+        cluster.time().pause(TTL);
+
+        assertThat(election.isLeader()).isFalse();
+        assertThat(election.fencingToken()).isEmpty();
+    }
+
+    @Test
+    void restartAnyNumberOfTimes() {
+        LeaderElection election = election("orders");
+        for (int i = 0; i < 50; i++) {
+            election.start();
+            cluster.pass(Duration.ofMillis(20));
+            assertThat(election.isLeader()).isTrue();
+            cluster.await(election.stop(CompletableFuture.completedFuture(null)));
+            assertThat(cluster.servers()).noneMatch(server -> server.isHeld(ORDERS));
+        }
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.time().timers()).isZero();
+    }
+
+    @Test
+    void stopAtAnyMomentLeavesNoKey() {
+        LeaderElection election = election("orders");
+        for (int micros = 0; micros < 2000; micros += 50) {
+            election.start();
+            cluster.pass(Duration.ofNanos(micros * 1000L));
+            election.stop(CompletableFuture.completedFuture(null));
+            cluster.pass(Duration.ofMillis(20));
+
+            assertThat(cluster.servers()).as("after %s us", micros).noneMatch(server -> server.isHeld(ORDERS));
+        }
     }
 
     private WeakReference<LeaderElection> ended(String namespace) {
