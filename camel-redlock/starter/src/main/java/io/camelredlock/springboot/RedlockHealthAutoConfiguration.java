@@ -15,11 +15,7 @@ import org.springframework.context.annotation.PropertySource;
 @AutoConfiguration
 @ConditionalOnClass(name = "org.apache.camel.spring.boot.actuate.health.readiness.CamelReadinessStateHealthIndicator")
 @ConditionalOnProperty(
-        name = {
-            "camel.cluster.redlock.enabled",
-            "management.endpoint.health.probes.enabled",
-            "management.health.readinessstate.enabled"
-        },
+        name = {"management.endpoint.health.probes.enabled", "management.health.readinessstate.enabled"},
         matchIfMissing = true)
 @PropertySource("classpath:io/camelredlock/springboot/health.properties")
 final class RedlockHealthAutoConfiguration {}

@@ -103,6 +103,7 @@ final class SpringBootHealthIT {
         try (ConfigurableApplicationContext application = new SpringApplicationBuilder(source)
                 .properties("server.port=0", "server.address=127.0.0.1")
                 .properties(
+                        "camel.cluster.redlock.enabled=false",
                         "camel.component.redlock.ttl=1s",
                         (source == OwnService.class ? "own" : "camel.component.redlock") + ".nodes="
                                 + nodes.addresses())
