@@ -3,6 +3,7 @@ package io.camelredlock.component;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class DeadNodes {
     private static Socket reserve() {
         try {
             Socket socket = new Socket();
-            socket.bind(new InetSocketAddress("127.0.0.1", 0));
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             return socket;
         } catch (IOException noPort) {
             throw new UncheckedIOException(noPort);

@@ -91,6 +91,7 @@ enum LockExamples {
         }
     });
 
+    @SuppressWarnings("ImmutableEnumChecker") // only one test runs each example
     private final RouteBuilder routes;
 
     LockExamples(RouteBuilder routes) {

@@ -52,7 +52,7 @@ final class SlowContextIT extends TwoMembers {
 
     @Test
     void aMemberWhoseContextStillStartsLetsAnotherWork() throws Exception {
-        startUntilRoutesHaveStarted(route("master", "a"));
+        Future<?> unused = startUntilRoutesHaveStarted(route("master", "a"));
         b.route(route("master", "b")).start();
 
         await().atMost(SOON).until(() -> journal.has("b"));

@@ -92,7 +92,7 @@ final class SoakIT {
         }
 
         private void said(String line) {
-            String[] words = line.split(" ");
+            String[] words = line.split(" ", -1);
             if (words[0].equals("done")) {
                 done.complete(words[1]);
             } else {

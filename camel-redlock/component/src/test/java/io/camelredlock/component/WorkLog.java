@@ -32,7 +32,7 @@ final class WorkLog {
     }
 
     void add(String line) {
-        String[] words = line.split(" ");
+        String[] words = line.split(" ", -1);
         entries.add(new Entry(words[0], words[1], words[2], Long.parseLong(words[3])));
     }
 

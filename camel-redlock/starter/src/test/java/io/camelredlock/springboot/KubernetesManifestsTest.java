@@ -69,7 +69,7 @@ final class KubernetesManifestsTest {
 
     private static Object at(Object object, String path) {
         Object found = object;
-        for (String step : path.split("/")) {
+        for (String step : path.split("/", -1)) {
             found = Objects.requireNonNull(
                     found instanceof List<?> list ? list.get(Integer.parseInt(step)) : ((Map<?, ?>) found).get(step),
                     path);

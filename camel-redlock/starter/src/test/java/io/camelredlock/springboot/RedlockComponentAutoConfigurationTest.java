@@ -7,6 +7,7 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import org.apache.camel.CamelContext;
@@ -43,7 +44,7 @@ final class RedlockComponentAutoConfigurationTest {
 
     @Test
     void beansAreNamed() throws IOException {
-        reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+        reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes("127.0.0.1:" + reserved.getLocalPort());
         SSLContextParameters tls = new SSLContextParameters();

@@ -63,6 +63,7 @@ public final class ComponentLocks {
     }
 
     /** Delivers the result on the executor. Cancelling the future stops the wait. */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures compare by identity
     CompletableFuture<Optional<Lease>> acquire(LeaseRequest request, Executor threads) {
         CompletableFuture<Optional<Lease>> acquiring = redlock().acquireAsync(request, threads);
         waiting.add(acquiring);

@@ -51,13 +51,14 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
         refuseWaitingForItself(call.resources(), exchange);
         LockRules.refuseScopeOfOneCall(settings, exchange);
         CompletableFuture<Optional<Lease>> acquiring = locks.acquire(request, resultThreads);
-        CompletionStage<StepResult> result = acquiring.handle((lease, failure) -> acquired(call, lease, failure));
+        CompletionStage<StepResult> result = acquiring.handle(
+                (lease, failure) -> acquired(call, failure == null ? lease : Optional.empty(), failure));
         return new StepResult.Pending(result, () -> giveUp(acquiring));
     }
 
-    private StepResult acquired(LockCall call, @Nullable Optional<Lease> lease, @Nullable Throwable failure) {
+    private StepResult acquired(LockCall call, Optional<Lease> lease, @Nullable Throwable failure) {
         return exchange -> {
-            if (lease != null && lease.isPresent()) {
+            if (lease.isPresent()) {
                 ExchangeLocks.add(locks.register(lease.get(), settings), exchange);
                 ResultHeaders.acquired(exchange, call.resources(), lease.get());
                 return;

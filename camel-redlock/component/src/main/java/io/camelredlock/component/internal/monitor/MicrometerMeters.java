@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Registers all meters at zero from the start, so that an alert can distinguish zero from missing. Loaded only if
  * Micrometer is on the class path.
  */
+@SuppressWarnings("EnumOrdinal") // the lists are built from values()
 final class MicrometerMeters implements Meters {
 
     /** The bean name that camel-micrometer uses too. */
