@@ -286,9 +286,7 @@
         <camel.version>4.22.3</camel.version>
         <camel.elsewhere>4.18.0</camel.elsewhere>
         <compatibility.skip>false</compatibility.skip>
-        <!-- The cluster service, policies and the producer. -->
         <it.test>*IT,*Test</it.test>
-        <groups>camel-versions</groups>
         <excludedGroups>before-camel-4.22</excludedGroups>
       </properties>
     </profile>

@@ -16,11 +16,9 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The members of a cluster, as views, listeners and consumers report them. */
-@Tag("camel-versions")
 final class ClusterMembersIT extends TwoMembers {
 
     @Test

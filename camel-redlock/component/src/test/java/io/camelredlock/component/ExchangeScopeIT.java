@@ -14,14 +14,12 @@ import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.engine.PooledExchangeFactory;
 import org.apache.camel.support.SynchronizationAdapter;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The ownership of a lock when Camel copies or forwards an exchange. */
-@Tag("camel-versions")
 final class ExchangeScopeIT extends OneLockContext {
 
     private static final String ACQUIRE = "redlock:orders?operation=tryAcquire";

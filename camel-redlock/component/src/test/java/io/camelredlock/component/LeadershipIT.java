@@ -12,12 +12,10 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The leader, as the views of several members report it. */
-@Tag("camel-versions")
 final class LeadershipIT {
 
     @RegisterExtension

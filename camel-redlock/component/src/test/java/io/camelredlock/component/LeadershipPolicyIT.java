@@ -16,12 +16,10 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The exchanges that a {@link RedlockLeadershipPolicy} admits, and their tokens. */
-@Tag("camel-versions")
 final class LeadershipPolicyIT {
 
     @RegisterExtension

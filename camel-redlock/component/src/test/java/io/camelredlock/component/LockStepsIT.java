@@ -16,13 +16,11 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The effect and the result headers of each operation. */
-@Tag("camel-versions")
 final class LockStepsIT extends OneLockContext {
 
     private volatile Runnable beforeAgain = () -> {};

@@ -16,11 +16,9 @@ import java.util.stream.IntStream;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Blocks of routes under a {@link RedlockPolicy}. */
-@Tag("camel-versions")
 final class LockedBlockIT extends OneLockContext {
 
     private final RedlockPolicy policy = new RedlockPolicy();

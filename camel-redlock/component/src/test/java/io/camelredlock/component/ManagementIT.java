@@ -23,12 +23,10 @@ import org.apache.camel.support.PluginHelper;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** MBeans and dev console of two cluster services in one context. */
-@Tag("camel-versions")
 final class ManagementIT {
 
     @RegisterExtension

@@ -11,12 +11,10 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Locks that outlive their exchange, and leases that one exchange passes to another. */
-@Tag("camel-versions")
 final class ManualScopeIT {
 
     @RegisterExtension

@@ -11,11 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.util.StopWatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stopping context drains and releases each namespace separately. */
-@Tag("camel-versions")
 final class StoppingContextIT extends TwoMembers {
 
     @Test

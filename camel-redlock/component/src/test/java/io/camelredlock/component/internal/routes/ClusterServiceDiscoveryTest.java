@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cluster services that camel-main applications describe without code. */
 @Isolated("sets system properties")
-@Tag("camel-versions")
 @Tag("after-camel-4.14")
 final class ClusterServiceDiscoveryTest {
 
