@@ -181,18 +181,24 @@ class SentinelIT {
     private void fromAddress(RedisNodes nodes, Members members) throws InterruptedException {
         String address = nodes.get(0).address();
         EarlierRelease.createUser(nodes.get(0));
-        Redlock both = members.connect(on(nodes.addresses()).previousNodes(address));
-        Redlock after = awaitVotes(members.connect(on(nodes.addresses())));
+        nodes.replication().awaitUptime(TTL.plusSeconds(3)); // S-M5
+        Redlock both;
+        Redlock after;
         try (VersionedMember released = VersionedMember.released(
                 new OwnershipLog(), "nodes=" + address + " ttl=4000 " + EarlierRelease.LOGIN)) {
             assertThat(released.ask("acquire")).isEqualTo("true");
+            // The old member comes first, as in a rolling update, so that the node stores its fingerprint.
+            both = members.connect(on(nodes.addresses()).previousNodes(address));
+            after = members.connect(on(nodes.addresses()));
             assertThat(awaitVotes(both).tryAcquire("orders")).isEmpty();
             assertThat(released.ask("release")).isEqualTo("RELEASED");
 
             Lease adopted = both.adopt(acquire(both, "orders").handover(TTL));
 
             assertThat(released.ask("try")).isEqualTo("false");
-            assertThatThrownBy(() -> after.tryAcquire("other")).hasMessageContaining("previousNodes");
+            patiently()
+                    .untilAsserted(() ->
+                            assertThatThrownBy(() -> after.tryAcquire("other")).hasMessageContaining("previousNodes"));
             assertThat(adopted.release()).isEqualTo(Release.RELEASED);
         }
         for (int i = 0; i < 50; i++) {
