@@ -145,22 +145,15 @@ public record JedisOptions(
         if (current.isEmpty()) {
             throw new IllegalArgumentException("nodes is empty; give at least one host:port");
         }
-        int shared = 0;
-        for (NodeUri old : previous) {
-            for (NodeUri uri : current) {
-                if (old.name().equals(uri.name())) {
-                    checkSameTls(old, uri);
-                    shared++;
-                }
-            }
-        }
-        if (shared == current.size() && shared == previous.size()) {
+        previous.forEach(old -> current.forEach(uri -> checkSameTls(old, uri)));
+        List<String> names = current.stream().map(NodeUri::name).sorted().toList();
+        if (names.equals(previous.stream().map(NodeUri::name).sorted().toList())) {
             throw new IllegalArgumentException("previousNodes is the same list as nodes; leave it out");
         }
     }
 
     private static void checkSameTls(NodeUri old, NodeUri uri) {
-        if (old.tls() != uri.tls()) {
+        if (old.name().equals(uri.name()) && old.tls() != uri.tls()) {
             throw new IllegalArgumentException(
                     "previousNodes contains " + old + ", nodes contains " + uri + "; use TLS in both or in neither");
         }

@@ -47,9 +47,6 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
     private static final String CLUSTER_DOWN =
             "its Redis Cluster is down (CLUSTERDOWN); with cluster-require-full-coverage no, healthy shards keep voting";
 
-    /** The commands that an ACL user needs. */
-    public static final String PERMISSIONS = MissingPermission.COMMANDS;
-
     public static ErrorReply of(JedisDataException error) {
         return error instanceof MissingPermission
                 ? node(NO_PERMISSION + error.getMessage())
@@ -62,9 +59,9 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
             return withoutCode(message);
         }
         return switch (code.group()) {
-            case "READONLY" -> role("it is a replica (READONLY): only masters vote");
-            case "MASTERDOWN" -> role("it is a replica that has lost its master (MASTERDOWN): only masters vote");
-            case "LOADING" -> role("it is loading its data (LOADING)");
+            case "READONLY" -> ofRole("it is a replica (READONLY): only masters vote");
+            case "MASTERDOWN" -> ofRole("it is a replica that has lost its master (MASTERDOWN): only masters vote");
+            case "LOADING" -> ofRole("it is loading its data (LOADING)");
             case "MOVED" -> slot("its Redis Cluster has the slot on another master (MOVED)");
             case "ASK", "TRYAGAIN" -> slot("its Redis Cluster is migrating the slot (ASK or TRYAGAIN)");
             case "CLUSTERDOWN" -> slot(CLUSTER_DOWN);
@@ -90,9 +87,9 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         return new ErrorReply(isOneCounter ? Concern.CALL : Concern.NODE, true, refusal.reason());
     }
 
-    /** The INFO after a batch showed that the server's role has changed. */
+    /** An error, or the INFO after a batch, showed that the server's role has changed. */
     public static ErrorReply ofRole(String refusal) {
-        return role(refusal);
+        return new ErrorReply(Concern.ROLE, true, refusal);
     }
 
     public boolean isPermissionMissing() {
@@ -141,10 +138,6 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         int arguments = message.indexOf(", with args beginning");
         String words = (arguments < 0 ? message : message.substring(0, arguments)).replaceAll("\\p{Cntrl}", " ");
         return words.length() <= LONGEST_QUOTE ? words.strip() : words.substring(0, LONGEST_QUOTE) + "…";
-    }
-
-    private static ErrorReply role(String reason) {
-        return new ErrorReply(Concern.ROLE, true, reason);
     }
 
     private static ErrorReply slot(String reason) {

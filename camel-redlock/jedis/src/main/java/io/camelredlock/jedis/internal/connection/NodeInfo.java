@@ -2,6 +2,7 @@
 package io.camelredlock.jedis.internal.connection;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -14,8 +15,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 public record NodeInfo(InfoReply fields, String error, String missing, boolean isCell) {
 
-    private static final int OLDEST_MAJOR = 6;
-    private static final int OLDEST_MINOR = 2;
+    /** A compatible server that numbers its releases in another way passes. */
+    private static final Pattern BEFORE_6_2 = Pattern.compile("([0-5]\\.\\d{1,4}|6\\.[01])(\\..*)?");
 
     /** Reads replies to INFO: texts, or errors in their place. */
     public static NodeInfo of(List<?> replies) {
@@ -96,7 +97,8 @@ public record NodeInfo(InfoReply fields, String error, String missing, boolean i
             return ErrorReply.of("LOADING").reason();
         }
         String version = fields.field("redis_version", "");
-        return isTooOld(version) ? "Redis " + version + " is too old: 6.2 or later is needed" : "";
+        boolean isTooOld = !version.isEmpty() && BEFORE_6_2.matcher(version).matches();
+        return isTooOld ? "Redis " + version + " is too old: 6.2 or later is needed" : "";
     }
 
     /** Redis writes zeros where it has no id, and so do providers that hide one. */
@@ -108,14 +110,5 @@ public record NodeInfo(InfoReply fields, String error, String missing, boolean i
             }
         }
         return "";
-    }
-
-    private static boolean isTooOld(String version) {
-        String[] parts = version.split("\\.", -1);
-        if (parts.length < 2 || !parts[0].matches("\\d{1,4}") || !parts[1].matches("\\d{1,4}")) {
-            return false; // A compatible server may number its releases in another way.
-        }
-        int major = Integer.parseInt(parts[0]);
-        return major < OLDEST_MAJOR || (major == OLDEST_MAJOR && Integer.parseInt(parts[1]) < OLDEST_MINOR);
     }
 }

@@ -138,11 +138,10 @@ public final class NodeSocket implements JedisSocketFactory {
 
     private void close() {
         ChannelSocket present = plain;
-        if (present == null) {
-            return;
-        }
         try {
-            present.close();
+            if (present != null) {
+                present.close();
+            }
         } catch (IOException ignored) {
             // The socket is unusable either way.
         }

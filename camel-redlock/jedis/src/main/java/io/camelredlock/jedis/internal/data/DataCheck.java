@@ -5,7 +5,6 @@ import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Mandate;
-import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
@@ -38,7 +37,7 @@ public final class DataCheck {
 
     private final NodeSettings settings;
     private final MaintenanceCalls scripts;
-    private final Ticker ticker;
+
     private final EvictionCheck evictions;
     private String runId = "";
     private String hiddenIdentity = "";
@@ -60,7 +59,7 @@ public final class DataCheck {
     public DataCheck(NodeSettings settings) {
         this.settings = settings;
         this.scripts = new MaintenanceCalls(settings.keys());
-        this.ticker = settings.ticker();
+
         this.evictions = new EvictionCheck(settings.engine()
                 .longestMaxTtl()
                 .plus(settings.engine().drift())
@@ -111,7 +110,7 @@ public final class DataCheck {
 
     /** The engine's clock, for samples. */
     public long now() {
-        return ticker.nanosNotAhead();
+        return settings.ticker().nanosNotAhead();
     }
 
     /** Writes the questions that follow a batch. */

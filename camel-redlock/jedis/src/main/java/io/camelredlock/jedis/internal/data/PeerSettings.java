@@ -39,7 +39,7 @@ public final class PeerSettings {
     private final boolean mixesTtl;
     private final TroubleLog trouble;
     private final List<String> ours;
-    private final List<String> accepted;
+    private final List<String> accepted = new ArrayList<>();
     private final boolean isWanted;
     private final long periodNanos;
     private long nextNanos;
@@ -53,15 +53,14 @@ public final class PeerSettings {
         this.trouble = trouble;
         this.ours = new ArrayList<>(
                 List.of(TAKEOVER + settings.engine().takeover().name().toLowerCase(Locale.ROOT)));
-        this.accepted = new ArrayList<>();
+
         if (ClusterId.isGiven(settings.jedis())) {
             ours.add(NODES + String.join(",", ClusterId.names(settings.jedis().nodes())));
             accepted.add(
                     NODES + String.join(",", ClusterId.names(settings.jedis().previousNodes())));
         }
         this.isWanted = !settings.jedis().proxy();
-        Duration half = settings.engine().maxTtl().dividedBy(2);
-        this.periodNanos = (half.compareTo(SHORTEST_PERIOD) > 0 ? half : SHORTEST_PERIOD).toNanos();
+        this.periodNanos = Math.max(settings.engine().maxTtl().toNanos() / 2, SHORTEST_PERIOD.toNanos());
     }
 
     /** How the members differ; empty if they agree. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
@@ -43,13 +44,9 @@ record ClusterView(
             if (!node.equals(self) || nodes.size() == 1) {
                 witnesses.add(address);
             }
-            for (Cell cell : Cell.values()) {
-                if (node.owns(cell.slot())) {
-                    reports.put(
-                            cell,
-                            new WitnessReport(self.id(), new Master(address, node.epoch()), nodes.size(), askedNanos));
-                }
-            }
+            WitnessReport report =
+                    new WitnessReport(self.id(), new Master(address, node.epoch()), nodes.size(), askedNanos);
+            Stream.of(Cell.values()).filter(cell -> node.owns(cell.slot())).forEach(cell -> reports.put(cell, report));
         }
         return new ClusterView(reports, witnesses, nodes.stream().map(Line::id).toList(), askedNanos);
     }

@@ -152,7 +152,7 @@ class PermissionsIT extends SingleNodeFixture {
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-        assertThat(line).endsWith(" -@all " + ErrorReply.PERMISSIONS);
+        assertThat(line).endsWith(" -@all " + MissingPermission.COMMANDS);
         return line.substring(line.indexOf("resetkeys"));
     }
 
