@@ -79,6 +79,7 @@ final class GlobalTlsIT {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         RedlockClusterServiceAutoConfiguration.class,
+                        ServiceRegistrationAutoConfiguration.class,
                         CamelSSLAutoConfiguration.class,
                         CamelAutoConfiguration.class))
                 .withPropertyValues(service(global))
@@ -125,6 +126,7 @@ final class GlobalTlsIT {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         RedlockClusterServiceAutoConfiguration.class,
+                        ServiceRegistrationAutoConfiguration.class,
                         SslAutoConfiguration.class,
                         CamelAutoConfiguration.class))
                 .withPropertyValues(
