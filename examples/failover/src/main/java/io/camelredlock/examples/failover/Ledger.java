@@ -23,7 +23,6 @@ final class Ledger implements AutoCloseable {
     /** One attempt to append. On Linux and macOS all processes share the clock of {@link System#nanoTime()}. */
     record Tick(long nanos, String member, long token, boolean accepted) {}
 
-    private static final String FENCE = "%019d\n";
     private static final int FENCE_BYTES = 20;
 
     private final FileChannel file;
@@ -43,7 +42,7 @@ final class Ledger implements AutoCloseable {
             long highest = readFence();
             Tick tick = new Tick(System.nanoTime(), member, token, token >= highest || !fenced);
             // The fence comes first, so that a process killed between the two writes cannot leave it too low.
-            write(String.format(Locale.ROOT, FENCE, Math.max(token, highest)), 0);
+            write(String.format(Locale.ROOT, "%019d\n", Math.max(token, highest)), 0);
             write(tick.nanos() + " " + member + " " + token + " " + tick.accepted() + "\n", file.size());
             return tick;
         }
