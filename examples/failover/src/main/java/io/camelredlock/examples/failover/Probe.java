@@ -17,6 +17,7 @@ import org.apache.camel.main.BaseMainSupport;
 import org.apache.camel.main.MainListenerSupport;
 
 /** Runs inside a member: reports its leadership on standard output and reads the story's commands from standard input. */
+@SuppressWarnings("FutureReturnValueIgnored") // The reports run until the JVM exits.
 final class Probe extends MainListenerSupport {
 
     /** Stalls the next tick between the leadership check and the append. */
