@@ -6,7 +6,11 @@ import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Pairs of acquire and release by each client: 32 callers on the loopback, one caller over slow links, and with failed nodes. */
 final class Pairs {
@@ -14,9 +18,10 @@ final class Pairs {
     private static final int MANY = 32;
     private static final Duration EACH_WAY = Duration.ofNanos(250_000);
     private static final Duration LAP = Duration.ofMillis(400);
+    private static final Duration POLICY_CHECK = Duration.ofSeconds(1);
 
     private final Report pairs = new Report("pairs");
-    private final Report faults = new Report("one-frozen-one-dead");
+    private final Report changes = new Report("changed-nodes");
     private final List<ClientProcess> clients = new ArrayList<>();
     private final Scale scale;
 
@@ -44,10 +49,17 @@ final class Pairs {
                 compete(nodes, links.addresses(), 1);
             }
         }
+        compare(clients.get(1), "volatile-lru, nothing evicted", Pairs::allowEviction);
         clients.remove(0).close(); // a frozen node would stop the fan-out for ever
-        clients.forEach(this::finishWithFailedNodes);
+        for (ClientProcess client : clients) {
+            compare(client, "one node frozen, one dead", nodes -> {
+                nodes.get(0).freeze();
+                nodes.get(1).kill();
+            });
+            client.close();
+        }
         pairs.print();
-        faults.print();
+        changes.print();
     }
 
     /** Few callers leave the JIT compiler a share of the cores. */
@@ -71,21 +83,51 @@ final class Pairs {
         clients.forEach(client -> client.ask("disconnect"));
     }
 
-    private void finishWithFailedNodes(ClientProcess client) {
-        Duration length = LAP.multipliedBy(scale.pick(1, 4));
-        try (RedisNodes nodes = RedisNodes.start(5);
-                client) {
-            client.connect(nodes.addresses()).race(1, length);
-            Lap healthy = client.race(1, length);
-            nodes.get(0).freeze();
-            nodes.get(1).kill();
-            Lap faulty = client.race(1, length);
-            faults.add(new Row()
-                    .with("client", client.name())
-                    .with("healthyAcquireUs", healthy.acquireMicros())
-                    .with("faultyAcquireUs", faulty.acquireMicros())
-                    .with("times", faulty.acquireMicros() / healthy.acquireMicros())
-                    .with("failures", (long) faulty.failures()));
+    private static void allowEviction(RedisNodes nodes) {
+        nodes.forEach(node -> {
+            node.command("CONFIG", "SET", "maxmemory", "1gb");
+            node.command("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+        });
+        LockSupport.parkNanos(POLICY_CHECK.toNanos());
+    }
+
+    /** Compares one caller's acquisitions before and after a change to five nodes, and reports the trial with the median ratio. */
+    private void compare(ClientProcess client, String name, Consumer<RedisNodes> change) {
+        // Redisson needs many seconds for one lock on failed nodes.
+        int count = client.name().equals(RedissonRedLocks.NAME) ? 1 : scale.pick(1, 7);
+        List<Trial> trials = Stream.generate(() -> trial(client, change))
+                .limit(count)
+                .sorted(Comparator.comparingDouble(Trial::ratio))
+                .toList();
+        Trial median = trials.get(count / 2);
+        changes.add(new Row()
+                .with("client", client.name())
+                .with("change", name)
+                .with("beforeUs", median.before().acquireMicros())
+                .with("afterUs", median.after().acquireMicros())
+                .with("times", median.ratio())
+                .with(
+                        "failures",
+                        trials.stream()
+                                .mapToLong(trial -> (long) trial.after().failures())
+                                .sum()));
+    }
+
+    private static Trial trial(ClientProcess client, Consumer<RedisNodes> change) {
+        try (RedisNodes nodes = RedisNodes.start(5)) {
+            client.connect(nodes.addresses()).race(1, LAP);
+            Lap before = client.race(1, LAP.multipliedBy(2));
+            change.accept(nodes);
+            Lap after = client.race(1, LAP.multipliedBy(2));
+            client.ask("disconnect");
+            return new Trial(before, after);
+        }
+    }
+
+    private record Trial(Lap before, Lap after) {
+
+        double ratio() {
+            return after.acquireMicros() / before.acquireMicros();
         }
     }
 }
