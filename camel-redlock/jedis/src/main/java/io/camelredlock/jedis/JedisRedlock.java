@@ -3,12 +3,15 @@ package io.camelredlock.jedis;
 
 import io.camelredlock.core.Environment;
 import io.camelredlock.core.Metrics;
+import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.internal.node.BatchRehearsal;
 import io.camelredlock.jedis.internal.node.CheckpointNotice;
 import io.camelredlock.jedis.internal.node.StandaloneThreads;
 import io.camelredlock.jedis.internal.script.DataMarker;
 import io.camelredlock.jedis.internal.script.Keys;
+import io.camelredlock.jedis.internal.script.NodeSettings;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import redis.clients.jedis.Jedis;
@@ -49,8 +52,12 @@ public final class JedisRedlock {
         Executor loops = loop -> threads.newThread(loop).start();
         CheckpointNotice notice = new CheckpointNotice(given.whenClosed());
         Environment environment = given.withWhenClosed(notice);
-        Redlock engine =
-                new Redlock(JedisNodes.lists(nodes, options, loops, environment.ticker()), options, environment);
+        NodeLists lists = JedisNodes.lists(nodes, options, loops, environment.ticker());
+        BatchRehearsal.once(
+                new NodeSettings(nodes, options, loops, environment.ticker()),
+                lists.all().get(0),
+                environment.scheduler());
+        Redlock engine = new Redlock(lists, options, environment);
         notice.register(engine);
         return engine;
     }

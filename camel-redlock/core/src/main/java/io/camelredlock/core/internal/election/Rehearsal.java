@@ -14,49 +14,68 @@ import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.core.internal.time.Guard;
+import java.security.SecureRandom;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
- * Plays one election against a scripted node, so that the JVM has loaded and linked the engine's code before a real takeover needs
- * it. It runs on the calling thread, with a stopped clock and no I/O.
+ * Plays elections against scripted nodes, so that the JVM has loaded and compiled the engine's code before the first takeover of a
+ * standby needs it. The elections have a stopped clock and do no I/O.
  */
-public final class Rehearsal implements Node, Ticker, ElectionListener {
+public final class Rehearsal implements Ticker, ElectionListener {
+
+    /** HotSpot compiles a method after about 250 calls. */
+    private static final int PLAYS = 300;
+
+    private static final String NAME = "rehearsal";
 
     private static final AtomicBoolean PLAYED = new AtomicBoolean();
     private static final long NOW_MILLIS = 1_000_000;
-    private static final Evidence CLEAN = new Evidence(
-            new Incarnation("marker:run:data:1", "run", "data"), new ClockSample(NOW_MILLIS, 0, 0), false, "");
+    private static final Incarnation DATA = new Incarnation("marker:run:data:1", "run", "data");
 
     private final Queue<Call> calls = new ArrayDeque<>();
-    private Runnable announceRelease = () -> {};
+    private final List<Runnable> releaseNotices = new ArrayList<>();
+    private final LeaderElection election;
 
-    Rehearsal() {}
+    Rehearsal() {
+        Environment environment =
+                new Environment(this, (task, delay) -> () -> {}, Runnable::run, new SecureRandom(), () -> {});
+        List<ScriptedNode> nodes =
+                Stream.of("a", "b", "c").map(ScriptedNode::new).toList();
+        election =
+                new Redlock(nodes, RedlockOptions.builder().memberId(NAME).build(), environment).election(NAME, this);
+    }
 
-    /** Rehearses unless this JVM has done so. */
-    public static void once() {
+    /** Rehearses unless this JVM has done so. The first play loads the classes, which would hold up the scheduler's timers. */
+    public static void once(Scheduler scheduler) {
         if (!PLAYED.getAndSet(true)) {
-            Guard.run(new Rehearsal()::play, "{} failed; the first takeover will be slower", "The warm-up");
+            Guard.run(
+                    () -> new Rehearsal().repeat(PLAYS, scheduler),
+                    "{} failed; the first takeover will be slower",
+                    "The warm-up");
+        }
+    }
+
+    private void repeat(int plays, Scheduler scheduler) {
+        if (play() && plays > 1) {
+            scheduler.schedule(() -> repeat(plays - 1, scheduler), 0);
         }
     }
 
     /** Follows, takes over and stops. Returns whether it led. */
     boolean play() {
-        Environment environment =
-                new Environment(this, (task, delay) -> () -> {}, Runnable::run, new Random(), () -> {});
-        Redlock engine = new Redlock(
-                List.of(this), RedlockOptions.builder().memberId(name()).build(), environment);
-        LeaderElection election = engine.election(name(), this);
         election.start();
         answer(Answer.held(1, "leader"));
-        announceRelease.run();
+        releaseNotices.forEach(Runnable::run);
         answer(Answer.granted(List.of(1L)));
         boolean led = election.isLeader();
         election.stop(CompletableFuture.completedFuture(null));
@@ -65,38 +84,11 @@ public final class Rehearsal implements Node, Ticker, ElectionListener {
     }
 
     private void answer(Answer answer) {
-        calls.remove().answer(answer.withEvidence(CLEAN));
+        while (!calls.isEmpty()) {
+            calls.remove()
+                    .answer(answer.withEvidence(new Evidence(DATA, new ClockSample(NOW_MILLIS, 0, 0), false, "")));
+        }
     }
-
-    @Override
-    public Optional<Answer> submit(Call call) {
-        calls.add(call);
-        return Optional.empty();
-    }
-
-    @Override
-    public void start(NodeListener listener) {
-        announceRelease = () -> listener.released(this, Resource.leadership(name()), 1);
-    }
-
-    @Override
-    public String name() {
-        return "rehearsal";
-    }
-
-    @Override
-    public String condition() {
-        return "ok";
-    }
-
-    @Override
-    public void watch(Resource resource) {}
-
-    @Override
-    public void unwatch(Resource resource) {}
-
-    @Override
-    public void close() {}
 
     @Override
     public long nanos() {
@@ -106,5 +98,44 @@ public final class Rehearsal implements Node, Ticker, ElectionListener {
     @Override
     public long wallMillis() {
         return NOW_MILLIS;
+    }
+
+    private final class ScriptedNode implements Node {
+
+        private final String name;
+
+        ScriptedNode(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public Optional<Answer> submit(Call call) {
+            calls.add(call);
+            return Optional.empty();
+        }
+
+        @Override
+        public void start(NodeListener listener) {
+            releaseNotices.add(() -> listener.released(this, Resource.leadership(NAME), 1));
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public String condition() {
+            return "ok";
+        }
+
+        @Override
+        public void watch(Resource resource) {}
+
+        @Override
+        public void unwatch(Resource resource) {}
+
+        @Override
+        public void close() {}
     }
 }

@@ -11,7 +11,9 @@ import io.camelredlock.core.internal.takeover.Incarnations;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Tracks which nodes have the keys of a lease (S-A3, S-H). A node is <em>full</em> if its vote counts, and
@@ -39,25 +41,27 @@ public final class LeaseCopies {
         joined = new long[nodes];
         incarnations = new Incarnation[nodes];
         Arrays.fill(incarnations, Incarnation.UNKNOWN);
-        issued = new ArrayList<>();
-        for (int node = 0; node < nodes; node++) {
-            issued.add(new ArrayList<>(1));
-        }
+        issued = new ArrayList<>(Collections.nCopies(nodes, List.of()));
     }
 
     /** Records the token to use on this node from now on. */
     public void issued(int node, Token token) {
-        issued.get(node).add(token);
+        List<Token> earlier = issued.get(node);
+        issued.set(
+                node,
+                earlier.isEmpty()
+                        ? List.of(token)
+                        : Stream.concat(earlier.stream(), Stream.of(token)).toList());
     }
 
     /** Forgets the node's tokens after an undo for all of them was sent. */
     public void undone(int node) {
-        issued.get(node).clear();
+        issued.set(node, List.of());
     }
 
     /** All tokens that the node may still have, the current one last. */
     List<Token> tokens(int node) {
-        return List.copyOf(issued.get(node));
+        return issued.get(node);
     }
 
     public Token token(int node) {
@@ -78,6 +82,9 @@ public final class LeaseCopies {
 
     /** Whether the node still has the data set that got the keys. A marker that was added since does not change it. */
     private boolean isSameData(int node, Incarnation incarnation) {
+        if (incarnations[node].equals(incarnation)) {
+            return true;
+        }
         if (!Incarnations.isContinuedBy(incarnations[node], incarnation)) {
             return false;
         }

@@ -128,10 +128,10 @@ public final class Round {
             }
         }
         votes = Votes.awaited(calls.length, asked);
-        timer = nodes.startTimeout(timeout, () -> run(() -> timeOut(timeout)));
         for (int node = 0; node < calls.length; node++) {
             submit(node);
         }
+        timer = nodes.startTimeout(timeout, () -> run(() -> timeOut(timeout)));
         sending = false;
         progress();
     }

@@ -9,6 +9,9 @@ class RehearsalTest {
 
     @Test
     void theRehearsalReachesLeadership() {
-        assertThat(new Rehearsal().play()).isTrue();
+        Rehearsal rehearsal = new Rehearsal();
+
+        assertThat(rehearsal.play()).isTrue();
+        assertThat(rehearsal.play()).as("played again").isTrue();
     }
 }

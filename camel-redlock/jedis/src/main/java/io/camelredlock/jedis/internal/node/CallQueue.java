@@ -21,6 +21,10 @@ public final class CallQueue {
 
     private static final Optional<Answer> CLOSED = Optional.of(Answer.failed("closed"));
 
+    // These are linked when the class loads, and not during the first acquisition.
+    private static final Consumer<Sleeper> CALL_QUEUED = Sleeper::callQueued;
+    private static final Consumer<Sleeper> WAKE = Sleeper::wake;
+
     private final Ticker ticker;
     private final ServerIdentities identities;
     private final int index;
@@ -47,7 +51,7 @@ public final class CallQueue {
             // The node may have stopped taking calls meanwhile. The thread that removes the call then answers it.
             refusal = isClosed ? CLOSED : state.refusal(verb);
             if (refusal.isEmpty() || !calls.remove(call)) {
-                notifySleeper(Sleeper::callQueued);
+                notifySleeper(CALL_QUEUED);
                 return Optional.empty();
             }
         }
@@ -139,7 +143,7 @@ public final class CallQueue {
     /** Wakes the node's thread although there may be no call. */
     public void poke() {
         isPoked = true;
-        notifySleeper(Sleeper::wake);
+        notifySleeper(WAKE);
     }
 
     /** Sleeps until a call or a poke arrives or the time is over. Returns at once if the queue holds a call. */

@@ -115,7 +115,7 @@ public final class JedisNode implements Node {
             return Optional.of(
                     Answer.failed("stalled: no answer for " + TimeUnit.NANOSECONDS.toMillis(waitingNanos) + " ms"));
         }
-        return shared.submit(call, queue::offer);
+        return shared.submit(call, queue);
     }
 
     @Override

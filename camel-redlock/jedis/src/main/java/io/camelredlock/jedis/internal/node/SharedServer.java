@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 
 /**
  * Lets the only node of {@code nodes} and the only node of {@code previousNodes} use the same keys of one server, as they do while
@@ -38,17 +37,17 @@ public final class SharedServer {
     }
 
     /** Passes the call to one of the two nodes, in a form that tolerates the other. */
-    Optional<Answer> submit(Call call, Function<Call, Optional<Answer>> node) {
+    Optional<Answer> submit(Call call, CallQueue node) {
         Verb verb = call.command().verb();
         if ((verb != Verb.RELEASE && verb != Verb.ADOPT) || !identities.mayBeShared()) {
-            return node.apply(call);
+            return node.offer(call);
         }
         if (!call.begin()) {
             return Optional.empty();
         }
         return verb == Verb.RELEASE
                 ? release(call, node)
-                : node.apply(new Call(repeatable(call.command()), call::answer));
+                : node.offer(new Call(repeatable(call.command()), call::answer));
     }
 
     /** Also accepts a key that the other node has already moved to the new token. */
@@ -59,10 +58,10 @@ public final class SharedServer {
     }
 
     /** A node that finds the key gone passes on the answer of the other node, which may have removed it. */
-    private Optional<Answer> release(Call call, Function<Call, Optional<Answer>> node) {
+    private Optional<Answer> release(Call call, CallQueue node) {
         CompletableFuture<Answer> own = new CompletableFuture<>();
         List<CompletableFuture<Answer>> pair = join(call.command(), own);
-        Optional<Answer> refusal = node.apply(new Call(call.command(), answer -> {
+        Optional<Answer> refusal = node.offer(new Call(call.command(), answer -> {
             own.complete(answer);
             CompletableFuture<Answer> other =
                     pair.stream().filter(each -> !each.equals(own)).findFirst().orElse(own);

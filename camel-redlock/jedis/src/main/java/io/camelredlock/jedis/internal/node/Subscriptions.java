@@ -187,10 +187,10 @@ public final class Subscriptions implements Runnable {
             (wanted.containsKey(channel) ? subscribe : unsubscribe).add(channel);
         }
         if (!subscribe.isEmpty()) {
-            to.send(RedisCommand.SUBSCRIBE, subscribe.toArray(String[]::new));
+            to.send(RedisCommand.SUBSCRIBE, subscribe.toArray(new String[0]));
         }
         if (!unsubscribe.isEmpty()) {
-            to.send(RedisCommand.UNSUBSCRIBE, unsubscribe.toArray(String[]::new));
+            to.send(RedisCommand.UNSUBSCRIBE, unsubscribe.toArray(new String[0]));
         }
         if (isPingDue) {
             to.send(RedisCommand.PING);
