@@ -85,14 +85,12 @@ public record NodeSettings(
 
     /** The longest wait for a reply (S-C2). */
     public int readTimeoutMillis() {
-        Duration half = engine.ttl().dividedBy(2);
-        return (int) Math.min(longer(half, SHORTEST_READ_TIMEOUT).toMillis(), Integer.MAX_VALUE);
+        return (int) Math.min(Math.max(engine.ttl().toMillis() / 2, SHORTEST_READ_TIMEOUT.toMillis()), Integer.MAX_VALUE);
     }
 
     /** The time between two checks of the server. */
     public long checkPeriodNanos() {
-        return shorter(engine.shortestMaxTtl().dividedBy(4), LONGEST_CHECK_PERIOD)
-                .toNanos();
+        return Math.min(engine.shortestMaxTtl().toNanos() / 4, LONGEST_CHECK_PERIOD.toNanos());
     }
 
     /** A slower reply cannot measure the server's clock. */
@@ -112,14 +110,6 @@ public record NodeSettings(
 
     /** How long a closing node may keep delivering queued calls. */
     public long farewellNanos() {
-        return shorter(engine.nodeTimeout(), LONGEST_FAREWELL).toNanos();
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
+        return Math.min(nodeTimeoutNanos(), LONGEST_FAREWELL.toNanos());
     }
 }
