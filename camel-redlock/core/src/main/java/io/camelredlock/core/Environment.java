@@ -52,8 +52,8 @@ public record Environment(
      * @param callbacks runs the user's code; the engine does not shut it down
      */
     public static Environment system(ThreadFactory threads, Executor callbacks) {
+        Rehearsal.once();
         JdkScheduler scheduler = new JdkScheduler(threads);
-        Rehearsal.once(scheduler);
         scheduler.schedule(() -> {}, Long.MAX_VALUE).cancel(); // loads the timer classes now
         SecureRandom random = new SecureRandom();
         random.nextLong(); // seeds it now

@@ -45,7 +45,9 @@ public record LeaseRequest(
     }
 
     static LeaseRequest of(RedlockOptions options, String... names) {
-        return of(options, Arrays.stream(names).map(Resource::lock).toList());
+        Resource[] locks = new Resource[names.length];
+        Arrays.setAll(locks, i -> Resource.lock(names[i]));
+        return of(options, List.of(locks));
     }
 
     static LeaseRequest of(RedlockOptions options, List<Resource> resources) {

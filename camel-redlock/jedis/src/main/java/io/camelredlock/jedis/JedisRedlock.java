@@ -55,8 +55,7 @@ public final class JedisRedlock {
         NodeLists lists = JedisNodes.lists(nodes, options, loops, environment.ticker());
         BatchRehearsal.once(
                 new NodeSettings(nodes, options, loops, environment.ticker()),
-                lists.all().get(0),
-                environment.scheduler());
+                lists.all().get(0));
         Redlock engine = new Redlock(lists, options, environment);
         notice.register(engine);
         return engine;

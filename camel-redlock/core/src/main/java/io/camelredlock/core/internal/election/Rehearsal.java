@@ -14,7 +14,6 @@ import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.core.internal.time.Guard;
 import java.security.SecureRandom;
@@ -28,13 +27,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * Plays elections against scripted nodes, so that the JVM has loaded and compiled the engine's code before the first takeover of a
- * standby needs it. The elections have a stopped clock and do no I/O.
+ * Plays one election against scripted nodes, so that the JVM has loaded and linked the engine's code before the first takeover of a
+ * standby needs it. It runs on the calling thread, with a stopped clock and no I/O.
  */
 public final class Rehearsal implements Ticker, ElectionListener {
-
-    /** HotSpot compiles a method after about 250 calls. */
-    private static final int PLAYS = 300;
 
     private static final String NAME = "rehearsal";
 
@@ -55,19 +51,10 @@ public final class Rehearsal implements Ticker, ElectionListener {
                 new Redlock(nodes, RedlockOptions.builder().memberId(NAME).build(), environment).election(NAME, this);
     }
 
-    /** Rehearses unless this JVM has done so. The first play loads the classes, which would hold up the scheduler's timers. */
-    public static void once(Scheduler scheduler) {
+    /** Rehearses unless this JVM has done so. */
+    public static void once() {
         if (!PLAYED.getAndSet(true)) {
-            Guard.run(
-                    () -> new Rehearsal().repeat(PLAYS, scheduler),
-                    "{} failed; the first takeover will be slower",
-                    "The warm-up");
-        }
-    }
-
-    private void repeat(int plays, Scheduler scheduler) {
-        if (play() && plays > 1) {
-            scheduler.schedule(() -> repeat(plays - 1, scheduler), 0);
+            Guard.run(() -> new Rehearsal().play(), "{} failed; the first takeover will be slower", "The warm-up");
         }
     }
 

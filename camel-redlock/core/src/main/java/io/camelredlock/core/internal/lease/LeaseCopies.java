@@ -64,9 +64,10 @@ public final class LeaseCopies {
         return issued.get(node);
     }
 
-    public Token token(int node) {
+    /** The token to use on this node, in the form that a command takes. */
+    List<Token> current(int node) {
         List<Token> tokens = issued.get(node);
-        return tokens.get(tokens.size() - 1);
+        return tokens.size() == 1 ? tokens : List.of(tokens.get(tokens.size() - 1));
     }
 
     /** Makes the node full, with the data set that granted. */
@@ -103,7 +104,7 @@ public final class LeaseCopies {
      * @param isProof whether the grant proves the invariant, so that the node is full at once
      */
     public void joined(int node, Token under, Incarnation incarnation, boolean isProof) {
-        if (!full.get(node) && token(node).equals(under)) {
+        if (!full.get(node) && current(node).contains(under)) {
             provisional.set(node);
             deferred.clear(node);
             incarnations[node] = incarnation;

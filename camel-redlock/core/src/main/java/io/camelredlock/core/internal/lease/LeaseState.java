@@ -183,7 +183,7 @@ public final class LeaseState {
     @Nullable
     Command command(NodeGroup nodes, int node, Verb verb, Duration ttl, List<Long> counters) {
         return copies.isPresent(node) && !hasEnded()
-                ? nodes.command(verb, request.resources(), List.of(copies.token(node)), ttl, counters)
+                ? nodes.command(verb, request.resources(), copies.current(node), ttl, counters)
                 : null;
     }
 }

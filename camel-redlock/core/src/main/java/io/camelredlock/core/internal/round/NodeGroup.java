@@ -34,6 +34,7 @@ public final class NodeGroup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeGroup.class);
 
     private final List<Node> nodes;
+    private final List<String> names;
     private final Quorum quorum;
     private final RedlockOptions options;
     private final NodeTrust trust;
@@ -44,6 +45,7 @@ public final class NodeGroup {
 
     public NodeGroup(NodeLists lists, RedlockOptions options, NodeTrust trust, Timers timers, Environment environment) {
         this.nodes = lists.all();
+        this.names = nodes.stream().map(Node::name).toList();
         this.observed = new Evidence[nodes.size()];
         this.quorum = Quorum.of(lists);
         this.options = options;
@@ -66,7 +68,7 @@ public final class NodeGroup {
     }
 
     public String name(int node) {
-        return nodes.get(node).name();
+        return names.get(node);
     }
 
     public Quorum quorum() {

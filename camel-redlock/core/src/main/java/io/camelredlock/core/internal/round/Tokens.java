@@ -14,6 +14,8 @@ public final class Tokens {
 
     /** A token that nobody had before. */
     public static Token next(RandomGenerator random) {
-        return new Token(HEX.toHexDigits(random.nextLong()).concat(HEX.toHexDigits(random.nextLong())));
+        byte[] bits = new byte[16];
+        random.nextBytes(bits);
+        return new Token(HEX.formatHex(bits));
     }
 }

@@ -9,9 +9,6 @@ class RehearsalTest {
 
     @Test
     void theRehearsalReachesLeadership() {
-        Rehearsal rehearsal = new Rehearsal();
-
-        assertThat(rehearsal.play()).isTrue();
-        assertThat(rehearsal.play()).as("played again").isTrue();
+        assertThat(new Rehearsal().play()).isTrue();
     }
 }

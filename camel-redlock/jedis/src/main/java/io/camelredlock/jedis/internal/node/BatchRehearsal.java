@@ -8,7 +8,6 @@ import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Node;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
@@ -16,22 +15,16 @@ import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol;
-import redis.clients.jedis.util.RedisOutputStream;
 
 /**
- * Runs batches on a connection that leads nowhere, so that the JVM has loaded and compiled their code before the first takeover of a
+ * Runs batches on a connection that leads nowhere, so that the JVM has loaded and linked their code before the first takeover of a
  * standby needs it. The engine rehearses its own part.
  */
 public final class BatchRehearsal {
-
-    /** HotSpot compiles a method after about 250 calls. */
-    private static final int PLAYS = 300;
 
     private static final AtomicBoolean PLAYED = new AtomicBoolean();
     private static final String NAME = "rehearsal";
@@ -49,17 +42,10 @@ public final class BatchRehearsal {
         this.connection = new ScriptedConnection(settings);
     }
 
-    /** Rehearses between the scheduler's timers, unless this JVM has done so. */
-    public static void once(NodeSettings settings, Node node, Scheduler scheduler) {
+    /** Rehearses on the calling thread, unless this JVM has done so. */
+    public static void once(NodeSettings settings, Node node) {
         if (!PLAYED.getAndSet(true)) {
-            scheduler.schedule(() -> new BatchRehearsal(settings, node).repeat(PLAYS, scheduler), 0);
-        }
-    }
-
-    private void repeat(int plays, Scheduler scheduler) {
-        play();
-        if (plays > 1) {
-            scheduler.schedule(() -> repeat(plays - 1, scheduler), 0);
+            new BatchRehearsal(settings, node).play();
         }
     }
 
@@ -78,16 +64,12 @@ public final class BatchRehearsal {
     /** Never opens its socket. It discards each command and replies with success. */
     private static final class ScriptedConnection extends NodeConnection {
 
-        private final RedisOutputStream nowhere = new RedisOutputStream(OutputStream.nullOutputStream());
-
         ScriptedConnection(NodeSettings settings) {
             super(NodeAddress.parse("nodes", NAME + ":1"), settings.jedis());
         }
 
         @Override
-        public void sendCommand(CommandArguments command) {
-            Protocol.sendCommand(nowhere, command);
-        }
+        public void sendCommand(CommandArguments command) {}
 
         @Override
         public void flush() {}
