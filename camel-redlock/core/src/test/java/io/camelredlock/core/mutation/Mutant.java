@@ -123,7 +123,7 @@ enum Mutant {
     NODES_THAT_DID_NOT_COUNT_FOR_THE_GIVER_COUNT(
             "AdoptRound", "        granted.and(full);\n", "", "AdoptRoundTest#aProvisionalNodeDoesNotCount"),
     OUTDATED_HEAL_COUNTS(
-            "LeaseCopies", " && token(node).equals(under)", "", "LeaseCopiesTest#anOutdatedHealDoesNotCount"),
+            "LeaseCopies", " && current(node).contains(under)", "", "LeaseCopiesTest#anOutdatedHealDoesNotCount"),
     HEALED_AFTER_THE_END("Healer", "|| !lease.isValid()", "", "CommandsAfterReleaseTest#nothingIsSentAfterAHandover"),
     RECHECK_IGNORES_CHANGED_DATA(
             "ClockRecheck",

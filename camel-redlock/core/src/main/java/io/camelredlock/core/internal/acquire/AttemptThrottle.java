@@ -44,7 +44,7 @@ final class AttemptThrottle {
     private CompletableFuture<Void> awaitTurn(Caller caller) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         long left = caller.giveUpNanos() - timers.nowNotAhead();
-        if (left <= 0 || running.get() < LIMIT && waiting.isEmpty()) {
+        if (left <= 0 || (running.get() < LIMIT && waiting.isEmpty())) {
             admit(turn);
         } else {
             Scheduler.Timer timeout = timers.after(left, () -> admit(turn));

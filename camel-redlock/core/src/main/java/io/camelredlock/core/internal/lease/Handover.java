@@ -53,7 +53,8 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
 
         /** Whether the node still has the data set that got the keys. A classic giver or adopter does not check that. */
         public boolean isKeptIn(Incarnation shown) {
-            boolean isClassic = isFull && incarnation.equals(Incarnation.UNKNOWN) || shown.equals(Incarnation.UNKNOWN);
+            boolean isClassic =
+                    (isFull && incarnation.equals(Incarnation.UNKNOWN)) || shown.equals(Incarnation.UNKNOWN);
             return isClassic || Incarnations.isContinuedBy(incarnation, shown);
         }
     }

@@ -44,7 +44,7 @@ final class Healer {
 
     /** Heals after a successful extension, at most once per node timeout. Returns whether a heal is running. */
     boolean heal() {
-        if (busy || copies.isWhole() || lease.hasEnded() || healedBefore && nextNanos - timers.now() > 0) {
+        if (busy || copies.isWhole() || lease.hasEnded() || (healedBefore && nextNanos - timers.now() > 0)) {
             return busy;
         }
         nextNanos = timers.now() + nodes.timeout().toNanos();

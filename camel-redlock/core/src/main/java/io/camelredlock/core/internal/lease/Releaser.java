@@ -117,7 +117,7 @@ final class Releaser implements Round.Course {
     }
 
     private Release verdict(Votes votes) {
-        if (nodes.quorum().isReachedBy(votes.granted()) || wasHeld() && mayHaveBeenOnQuorum(votes)) {
+        if (nodes.quorum().isReachedBy(votes.granted()) || (wasHeld() && mayHaveBeenOnQuorum(votes))) {
             return Release.RELEASED;
         }
         if (!votes.lostAs(Answer.OTHER).isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,14 +30,14 @@ public final class JdkScheduler implements Scheduler {
     private volatile boolean isTicking;
 
     public JdkScheduler(ThreadFactory threads) {
-        timers = new ScheduledThreadPoolExecutor(1, threads, new ScheduledThreadPoolExecutor.DiscardPolicy());
+        timers = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
         timers.setRemoveOnCancelPolicy(true);
         timers.prestartCoreThread(); // the machine may have no thread left later
     }
 
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
-        long due = System.nanoTime() + Math.min(delayNanos, Long.MAX_VALUE / 2);
+        long due = SystemTicker.runningNanos() + Math.min(delayNanos, Long.MAX_VALUE / 2);
         if (delayNanos > TICK_NANOS) {
             tick();
             due += Math.floorMod(-due, SLOT_NANOS);
@@ -74,7 +75,7 @@ public final class JdkScheduler implements Scheduler {
 
         Slot(long dueNanos) {
             this.dueNanos = dueNanos;
-            this.entry = timers.schedule(this::fire, dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            this.entry = timers.schedule(this::fire, dueNanos - SystemTicker.runningNanos(), TimeUnit.NANOSECONDS);
         }
 
         Timer add(Runnable task) {

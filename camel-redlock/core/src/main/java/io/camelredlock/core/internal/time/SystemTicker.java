@@ -25,6 +25,11 @@ public final class SystemTicker implements Ticker {
         this.bootOriginNanos = bootClock.nanos();
     }
 
+    /** The clock of the JDK's executors, which leaves out suspensions. */
+    static long runningNanos() {
+        return System.nanoTime();
+    }
+
     @Override
     public long nanos() {
         long running = System.nanoTime();
@@ -44,7 +49,7 @@ public final class SystemTicker implements Ticker {
 
     private boolean hasMoved(long ahead) {
         long gained = ahead - aheadNanos;
-        return gained > NOISE_NANOS || bootClock.mayStep() && gained < -NOISE_NANOS;
+        return gained > NOISE_NANOS || (bootClock.mayStep() && gained < -NOISE_NANOS);
     }
 
     /** A clock that was set back must not hide the next suspension. */

@@ -15,7 +15,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  *
  * <p>At most one thread writes and one reads at a time.
  */
-public class NodeConnection extends Connection implements Sleeper {
+public final class NodeConnection extends Connection implements CommandPipeline, Sleeper {
 
     private final NodeSocket socket;
     private final JedisOptions options;
@@ -103,7 +103,7 @@ public class NodeConnection extends Connection implements Sleeper {
         super.flush();
     }
 
-    /** The next reply; an error reply is a value. */
+    @Override
     @Nullable
     public Object read() {
         hasInput = false;

@@ -5,6 +5,7 @@ import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Mandate;
+import io.camelredlock.jedis.internal.connection.CommandPipeline;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
@@ -114,7 +115,7 @@ public final class DataCheck {
     }
 
     /** Writes the questions that follow a batch. */
-    public void askBehind(NodeConnection connection) {
+    public void askBehind(CommandPipeline connection) {
         connection.sendCommand(REPLICATION);
         if (evictions.needsCounters()) {
             connection.sendCommand(STATS);
@@ -122,7 +123,7 @@ public final class DataCheck {
     }
 
     /** Reads the replies to {@link #askBehind}. */
-    public NodeInfo readBehind(NodeConnection connection) {
+    public NodeInfo readBehind(CommandPipeline connection) {
         readReplication(connection.read());
         if (evictions.needsCounters()) {
             evictions.readCounters(info(connection.read()).fields());

@@ -8,9 +8,9 @@ import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
+import io.camelredlock.jedis.internal.connection.CommandPipeline;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.ErrorReply.Concern;
-import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
@@ -58,7 +58,7 @@ public final class Batch {
     }
 
     /** Writes the calls and leaves the replies to {@link #run}. */
-    void start(NodeConnection connection) {
+    void start(CommandPipeline connection) {
         written = write(entries, connection);
     }
 
@@ -66,7 +66,7 @@ public final class Batch {
      * Writes the calls unless {@link #start} did, and answers them all. That takes up to two more round trips: one if the node has
      * forgotten a script, and one if a shared call failed. Executing a command of a shared call twice does no harm.
      */
-    public void run(NodeConnection connection) {
+    public void run(CommandPipeline connection) {
         read(written == null ? write(entries, connection) : written, connection);
         for (List<Entry> again = toRepeat(); !again.isEmpty(); again = toRepeat()) {
             read(write(again, connection), connection);
@@ -94,7 +94,7 @@ public final class Batch {
         return hasGranted;
     }
 
-    private Write write(List<Entry> open, NodeConnection connection) {
+    private Write write(List<Entry> open, CommandPipeline connection) {
         List<List<Entry>> groups = open.size() == 1
                 ? List.of(open)
                 : CallGroups.of(open, Entry::command, (one, other) -> sharesCalls && scripts.canShare(one, other));
@@ -115,7 +115,7 @@ public final class Batch {
         return new Write(groups, sentNanos, needsInfo, sharesCalls, sendsHashes);
     }
 
-    private void read(Write write, NodeConnection connection) {
+    private void read(Write write, CommandPipeline connection) {
         postponed.clear();
         for (List<Entry> group : write.groups()) {
             Object reply = connection.read();

@@ -10,8 +10,7 @@ import io.camelredlock.core.Node;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
-import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.connection.CommandPipeline;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
@@ -21,62 +20,44 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Runs batches on a connection that leads nowhere, so that the JVM has loaded and linked their code before the first takeover of a
+ * Runs batches against a fixed reply, so that the JVM has loaded and linked their code before the first takeover of a
  * standby needs it. The engine rehearses its own part.
  */
-public final class BatchRehearsal {
+public final class BatchRehearsal implements CommandPipeline {
 
     private static final AtomicBoolean PLAYED = new AtomicBoolean();
     private static final String NAME = "rehearsal";
 
-    private final Node node;
-    private final ScriptCalls scripts;
-    private final DataCheck data;
-    private final NodeConnection connection;
+    private BatchRehearsal() {}
 
-    /** The node only checks names and appears in the log. */
-    BatchRehearsal(NodeSettings settings, Node node) {
-        this.node = node;
-        this.scripts = new ScriptCalls(settings);
-        this.data = new DataCheck(settings);
-        this.connection = new ScriptedConnection(settings);
-    }
-
-    /** Rehearses on the calling thread, unless this JVM has done so. */
+    /** Rehearses on the calling thread, unless this JVM has done so. The node sends nothing. */
     public static void once(NodeSettings settings, Node node) {
         if (!PLAYED.getAndSet(true)) {
-            new BatchRehearsal(settings, node).play();
+            play(settings, node);
         }
     }
 
     /** Acquires and releases, and returns the answers. */
-    List<Answer> play() {
-        Resource resource = Resource.leadership(NAME);
+    static List<Answer> play(NodeSettings settings, Node node) {
+        List<Resource> resources = List.of(Resource.leadership(NAME));
         List<Answer> answers = new ArrayList<>();
-        node.check(resource);
         for (Verb verb : List.of(Verb.ACQUIRE, Verb.RELEASE)) {
-            Command command = new Command(verb, List.of(resource), List.of(new Token(NAME)), 1, List.of(1L), NAME);
-            new Batch(List.of(new Call(command, answers::add)), scripts, data, new Callbacks(node)).run(connection);
+            Call call = new Call(
+                    new Command(verb, resources, List.of(new Token(NAME)), 1, List.of(1L), NAME), answers::add);
+            new Batch(List.of(call), new ScriptCalls(settings), new DataCheck(settings), new Callbacks(node))
+                    .run(new BatchRehearsal());
         }
         return answers;
     }
 
-    /** Never opens its socket. It discards each command and replies with success. */
-    private static final class ScriptedConnection extends NodeConnection {
+    @Override
+    public void sendCommand(CommandArguments command) {}
 
-        ScriptedConnection(NodeSettings settings) {
-            super(NodeAddress.parse("nodes", NAME + ":1"), settings.jedis());
-        }
+    @Override
+    public void flush() {}
 
-        @Override
-        public void sendCommand(CommandArguments command) {}
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public Object read() {
-            return "OK 1 - 0 ".getBytes(US_ASCII);
-        }
+    @Override
+    public Object read() {
+        return "OK 1 - 0 ".getBytes(US_ASCII);
     }
 }

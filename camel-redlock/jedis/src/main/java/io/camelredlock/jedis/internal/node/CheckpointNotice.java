@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointNotice implements Runnable {
 
     private final Runnable whenClosed;
+
+    @SuppressWarnings("UnusedVariable") // It keeps the resource reachable.
     private @Nullable Object resource;
 
     public CheckpointNotice(Runnable whenClosed) {
@@ -43,7 +45,7 @@ public final class CheckpointNotice implements Runnable {
             this.engine = engine;
         }
 
-        public static Object register(Redlock engine) {
+        static Object register(Redlock engine) {
             EngineResource resource = new EngineResource(engine);
             Core.getGlobalContext().register(resource);
             return resource;

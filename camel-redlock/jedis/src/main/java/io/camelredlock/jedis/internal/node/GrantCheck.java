@@ -67,7 +67,7 @@ public final class GrantCheck {
     }
 
     boolean isDue(long nowNanos) {
-        return isDoubtful || isRefusing && nowNanos - triedNanos >= periodNanos / 2;
+        return isDoubtful || (isRefusing && nowNanos - triedNanos >= periodNanos / 2);
     }
 
     /** A grant and its release, to be sent together. */

@@ -234,7 +234,7 @@ public final class Subscriptions implements Runnable {
         String cause = Cause.of(failure);
         LOG.debug("{} sends no release notifications for now: {}", name, cause);
         boolean isRefused = failure instanceof JedisDataException;
-        if (isRefused && isOursAlone() || !(failure instanceof JedisException)) {
+        if ((isRefused && isOursAlone()) || !(failure instanceof JedisException)) {
             trouble.failing(cause, ticker.nanosNotAhead());
         }
         pause(isRefused ? PAUSE_AFTER_REFUSAL_NANOS : backoff.nextNanos());

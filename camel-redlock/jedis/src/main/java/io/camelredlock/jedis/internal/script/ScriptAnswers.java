@@ -76,7 +76,7 @@ record ScriptAnswers(Fingerprint fingerprint, boolean fencing) {
     private List<Long> counters(String rest) {
         List<Long> counters = new ArrayList<>();
         if (fencing && !rest.isEmpty()) {
-            for (String counter : rest.split(" ")) {
+            for (String counter : rest.strip().split(" ", -1)) {
                 counters.add(Long.valueOf(counter));
             }
         }

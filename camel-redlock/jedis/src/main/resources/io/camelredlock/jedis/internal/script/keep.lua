@@ -33,10 +33,10 @@ for i = 1, count do
     report(i, 'LOST', vanishedEnd > now + 2, call('HMGET', meta, 'f')[1] == token and 'forced' or value and 'other' or 'absent')
   else
     -- PEXPIRE runs first: it needs no memory, and Redis lets a script that has begun to write continue when its memory is full.
-    call('HSET', meta, 'x', prolong(own))
+    call('HSET', meta, 'x', prolong(own), 'm', member)
     hasExtended = true
-    if counter ~= old[1] or not old[2] then
-      call('HSET', meta, 'c', counter, 'm', member)
+    if counter ~= old[1] then
+      call('HSET', meta, 'c', counter)
     end
     if (tonumber(old[2]) or 0) < hourOfEnds then
       renew(meta)

@@ -28,7 +28,7 @@ class BatchRehearsalTest {
                 .get(0);
         NodeSettings settings = new NodeSettings(jedis, engine, task -> {}, Conversation.TICKER);
 
-        assertThat(new BatchRehearsal(settings, unstarted).play())
+        assertThat(BatchRehearsal.play(settings, unstarted))
                 .extracting(Answer::outcome)
                 .containsExactly(acquired, Outcome.OK);
     }
