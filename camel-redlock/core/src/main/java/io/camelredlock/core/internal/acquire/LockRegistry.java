@@ -78,7 +78,7 @@ public final class LockRegistry {
         AcquireLoop loop = new AcquireLoop(
                 timers,
                 notifications,
-                new RetryPlan(nodes, timers, options),
+                new RetryPlan(nodes, trust.histories(), timers, options),
                 request,
                 caller -> attempt.apply(caller).thenApply(result -> {
                     observer.accept(result);

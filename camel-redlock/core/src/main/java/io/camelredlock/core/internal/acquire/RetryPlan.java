@@ -7,6 +7,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.internal.takeover.NodeHistories;
 import io.camelredlock.core.internal.takeover.Quorum;
 import io.camelredlock.core.internal.time.Timers;
 import java.util.Arrays;
@@ -29,6 +30,7 @@ final class RetryPlan {
 
     private final Quorum quorum;
     private final int size;
+    private final NodeHistories histories;
     private final Timers timers;
     private final RedlockOptions options;
     private final BitSet released = new BitSet();
@@ -41,9 +43,10 @@ final class RetryPlan {
     private boolean inconclusive;
     private boolean recovered;
 
-    RetryPlan(NodeGroup nodes, Timers timers, RedlockOptions options) {
+    RetryPlan(NodeGroup nodes, NodeHistories histories, Timers timers, RedlockOptions options) {
         this.quorum = nodes.quorum();
         this.size = nodes.size();
+        this.histories = histories;
         this.timers = timers;
         this.options = options;
         this.taken = Votes.none(size);
@@ -132,9 +135,19 @@ final class RetryPlan {
             freeIn[node] = millis < 0 ? Quorum.NEVER : (millis + 2) * MILLI;
         });
         long free = quorum.earliest(freeIn);
-        return free == Quorum.NEVER || !quorum.isReachedBy(watching)
+        long pause = free == Quorum.NEVER || !quorum.isReachedBy(watching)
                 ? Math.min(free, retryDelay())
                 : free + timers.jitter(window());
+        return pastClockStep(pause);
+    }
+
+    /**
+     * A key that was cut after a clock step expires just before its node is clean again (S-T4). An attempt in between would cost a
+     * whole takeover wait.
+     */
+    private long pastClockStep(long pause) {
+        long clean = quorum.earliest(histories.unsteadyForNanos());
+        return clean > pause && clean - pause < 2 * options.drift().toNanos() ? clean + MILLI : pause;
     }
 
     private long retryDelay() {

@@ -144,8 +144,14 @@ public final class NodeHistory {
     synchronized long doubtfulForNanos(long nowNanos) {
         long young = old ? 0 : sinceNanos + windowNanos - nowNanos;
         long gone = vanished ? vanishedNanos + windowNanos - nowNanos : 0;
-        long moved = stepped ? steppedNanos + windowNanos - nowNanos : 0;
-        return Math.max(Math.max(young, gone), Math.max(moved, predecessor.remainingNanos(nowNanos)));
+
+        return Math.max(
+                Math.max(young, gone), Math.max(unsteadyForNanos(nowNanos), predecessor.remainingNanos(nowNanos)));
+    }
+
+    /** How long a step of the node's clock keeps its grants unclean. */
+    synchronized long unsteadyForNanos(long nowNanos) {
+        return stepped ? Math.max(0, steppedNanos + windowNanos - nowNanos) : 0;
     }
 
     private boolean isWithinWindow(long thenNanos, long atNanos) {

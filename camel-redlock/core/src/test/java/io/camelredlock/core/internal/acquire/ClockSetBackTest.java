@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelCluster;
@@ -24,7 +23,8 @@ class ClockSetBackTest {
 
     private static final Resource ORDERS = Resource.lock("orders");
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final Duration LONGEST = RedlockOptions.defaults().maxTtl();
+    private static final Duration LONGEST = Duration.ofSeconds(3);
+    private static final Duration ONE_WAIT = LONGEST.plusSeconds(1);
 
     /** One maxTtl until the key is gone, another that the next holder waits, and the drift of both. */
     private static final Duration TWO_WAITS = LONGEST.multipliedBy(2).plusSeconds(2);
@@ -36,6 +36,7 @@ class ClockSetBackTest {
     }
 
     private static void setBack(ModelCluster cluster) {
+        cluster.servers().forEach(server -> server.longest(LONGEST));
         List<ModelServer> two = cluster.servers().subList(0, 2);
         two.forEach(server -> server.stepClock(HOUR.negated()));
         assertThat(two).allMatch(server -> server.timeLeft(ORDERS).orElseThrow().compareTo(HOUR) > 0);
@@ -59,7 +60,10 @@ class ClockSetBackTest {
                         .as("two hold")
                         .isFalse());
 
-        assertThat(cluster.await(next, TWO_WAITS)).isPresent();
+        // Strict takeover waits after every grant, so also after this one.
+
+        assertThat(cluster.await(next, takeover == Takeover.STRICT ? TWO_WAITS : ONE_WAIT))
+                .isPresent();
     }
 
     @ParameterizedTest

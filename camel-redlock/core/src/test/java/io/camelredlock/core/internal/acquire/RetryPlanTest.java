@@ -31,10 +31,9 @@ class RetryPlanTest {
         NodeLists lists = NodeLists.of(cluster.member("a").links());
         RedlockOptions options = RedlockOptions.defaults();
         Timers timers = new Timers(environment);
+        NodeTrust trust = new NodeTrust(lists, options, clock);
         RetryPlan plan = new RetryPlan(
-                new NodeGroup(lists, options, new NodeTrust(lists, options, clock), timers, environment),
-                timers,
-                options);
+                new NodeGroup(lists, options, trust, timers, environment), trust.histories(), timers, options);
         IntStream.range(0, 3).forEach(plan::afterWatching);
         plan.attemptStarted();
         return plan;
