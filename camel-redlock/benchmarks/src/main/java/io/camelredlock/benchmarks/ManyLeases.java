@@ -20,8 +20,8 @@ final class ManyLeases {
             try (RedisNodes nodes = RedisNodes.start(5);
                     ClientProcess client = ClientProcess.jvm(name).connect(nodes.addresses() + " " + PERIOD)) {
                 client.ask("hold " + scale.pick(500, 10_000));
-                Thread.sleep(scale.pick(0, 21_000)); // for the JIT compiler
-                report.add(measure(client, nodes, scale.pick(3_000, 15_000)));
+                Thread.sleep(scale.pick(0, 39_000)); // for the JIT compiler
+                report.add(measure(client, nodes, scale.pick(3_000, 30_000)));
             }
         }
         report.print();

@@ -98,9 +98,11 @@ public final class Batch {
         List<List<Entry>> groups = open.size() == 1
                 ? List.of(open)
                 : CallGroups.of(open, Entry::command, (one, other) -> sharesCalls && scripts.canShare(one, other));
-        long sentNanos = data.now(); // The clock is read first, because a full buffer flushes itself.
         boolean needsInfo = false;
         for (List<Entry> group : groups) {
+            // The clock is read before each call, because a full buffer flushes itself.
+            group.get(0).sentNanos = data.now();
+
             Command first = group.get(0).command();
             connection.sendCommand(
                     sharesCalls && scripts.isShareable(first)
@@ -112,7 +114,7 @@ public final class Batch {
             data.askBehind(connection);
         }
         connection.flush();
-        return new Write(groups, sentNanos, needsInfo, sharesCalls, sendsHashes);
+        return new Write(groups, needsInfo, sharesCalls, sendsHashes);
     }
 
     private void read(Write write, CommandPipeline connection) {
@@ -128,7 +130,7 @@ public final class Batch {
             }
         }
         if (write.hasInfo()) {
-            answerWithEvidence(data.readBehind(connection), write.sentNanos());
+            answerWithEvidence(data.readBehind(connection));
         }
     }
 
@@ -153,6 +155,7 @@ public final class Batch {
         for (int i = 0; i < group.size(); i++) {
             Entry entry = group.get(i);
             entry.reply = replies.get(i);
+            entry.sentNanos = group.get(0).sentNanos;
             entry.receivedNanos = receivedNanos;
             if (isShared && entry.reply.needsOwnCall()) {
                 sharesCalls = false;
@@ -168,7 +171,7 @@ public final class Batch {
         }
     }
 
-    private void answerWithEvidence(NodeInfo info, long sentNanos) {
+    private void answerWithEvidence(NodeInfo info) {
         if (!info.mayVote()) {
             note(entries.get(0).command(), ErrorReply.ofRole(info.refusal()));
         }
@@ -177,7 +180,7 @@ public final class Batch {
         for (Entry entry : awaitingEvidence) {
             if (entry.reply != previous) { // Most commands of a shared call have the very same reply.
                 previous = entry.reply;
-                evidence = data.evidence(entry.reply, sentNanos, entry.receivedNanos);
+                evidence = data.evidence(entry.reply, entry.sentNanos, entry.receivedNanos);
             }
             answer(entry, evidence);
         }
@@ -241,13 +244,14 @@ public final class Batch {
     }
 
     /** What one write sent: a script call for each group. */
-    private record Write(List<List<Entry>> groups, long sentNanos, boolean hasInfo, boolean isShared, boolean byHash) {}
+    private record Write(List<List<Entry>> groups, boolean hasInfo, boolean isShared, boolean byHash) {}
 
     /** A call and its progress. */
     private static final class Entry {
 
         private final Call call;
         private ScriptReply reply = ScriptReply.NONE;
+        private long sentNanos;
         private long receivedNanos;
         private boolean isAnswered;
 

@@ -66,8 +66,7 @@ final class IdleWriter implements Sleeper {
             return false;
         }
         try {
-            // A thread that overslept was paused with the process, and has yet to see whether the node hung up
-            // meanwhile.
+            // After a pause of the process, the thread must first see whether the node has hung up.
             boolean mayWrite = isLent && ticker.nanosNotAhead() - lentUntilNanos < 0;
             isLent = false;
             return mayWrite && write.getAsBoolean();
