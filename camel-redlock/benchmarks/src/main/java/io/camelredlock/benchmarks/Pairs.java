@@ -2,14 +2,14 @@
 package io.camelredlock.benchmarks;
 
 import io.camelredlock.testkit.NodeLinks;
+import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Pairs of acquire and release by each client: 32 callers on the loopback, one caller over slow links, and with failed nodes. */
@@ -18,6 +18,8 @@ final class Pairs {
     private static final int MANY = 32;
     private static final Duration EACH_WAY = Duration.ofNanos(250_000);
     private static final Duration LAP = Duration.ofMillis(400);
+
+    /** The engine notices a new eviction policy within this time. */
     private static final Duration POLICY_CHECK = Duration.ofSeconds(1);
 
     private final Report pairs = new Report("pairs");
@@ -49,13 +51,10 @@ final class Pairs {
                 compete(nodes, links.addresses(), 1);
             }
         }
-        compare(clients.get(1), "volatile-lru, nothing evicted", Pairs::allowEviction);
+        compare(clients.get(1), "volatile-lru, nothing evicted", Pairs::withEvictionAllowed);
         clients.remove(0).close(); // a frozen node would stop the fan-out for ever
         for (ClientProcess client : clients) {
-            compare(client, "one node frozen, one dead", nodes -> {
-                nodes.get(0).freeze();
-                nodes.get(1).kill();
-            });
+            compare(client, "one node frozen, one dead", Pairs::withFailedNodes);
             client.close();
         }
         pairs.print();
@@ -83,16 +82,8 @@ final class Pairs {
         clients.forEach(client -> client.ask("disconnect"));
     }
 
-    private static void allowEviction(RedisNodes nodes) {
-        nodes.forEach(node -> {
-            node.command("CONFIG", "SET", "maxmemory", "1gb");
-            node.command("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
-        });
-        LockSupport.parkNanos(POLICY_CHECK.toNanos());
-    }
-
     /** Compares one caller's acquisitions before and after a change to five nodes, and reports the trial with the median ratio. */
-    private void compare(ClientProcess client, String name, Consumer<RedisNodes> change) {
+    private void compare(ClientProcess client, String name, BiFunction<ClientProcess, RedisNodes, Trial> change) {
         // Redisson needs many seconds for one lock on failed nodes.
         int count = client.name().equals(RedissonRedLocks.NAME) ? 1 : scale.pick(1, 7);
         List<Trial> trials = Stream.generate(() -> trial(client, change))
@@ -113,15 +104,33 @@ final class Pairs {
                                 .sum()));
     }
 
-    private static Trial trial(ClientProcess client, Consumer<RedisNodes> change) {
+    private static Trial trial(ClientProcess client, BiFunction<ClientProcess, RedisNodes, Trial> change) {
         try (RedisNodes nodes = RedisNodes.start(5)) {
             client.connect(nodes.addresses()).race(1, LAP);
-            Lap before = client.race(1, LAP.multipliedBy(2));
-            change.accept(nodes);
-            Lap after = client.race(1, LAP.multipliedBy(2));
+            Trial trial = change.apply(client, nodes);
             client.ask("disconnect");
-            return new Trial(before, after);
+            return trial;
         }
+    }
+
+    private static Trial withFailedNodes(ClientProcess client, RedisNodes nodes) {
+        Lap healthy = client.race(1, LAP.multipliedBy(2));
+        nodes.get(0).freeze();
+        nodes.get(1).kill();
+        return new Trial(healthy, client.race(1, LAP.multipliedBy(2)));
+    }
+
+    private static Trial withEvictionAllowed(ClientProcess client, RedisNodes nodes) {
+        return new Trial(raceUnder("noeviction", client, nodes), raceUnder("volatile-lru", client, nodes));
+    }
+
+    private static Lap raceUnder(String policy, ClientProcess client, RedisNodes nodes) {
+        for (RedisNode node : nodes) {
+            node.command("CONFIG", "SET", "maxmemory", "1gb");
+            node.command("CONFIG", "SET", "maxmemory-policy", policy);
+        }
+        client.race(1, POLICY_CHECK);
+        return client.race(1, LAP.multipliedBy(2));
     }
 
     private record Trial(Lap before, Lap after) {

@@ -13,7 +13,6 @@ import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,15 +26,13 @@ final class FullBatchIT {
     @RegisterExtension
     static final RedisNodesExtension REDIS = Engines.nodes(1);
 
-    /** The wall clock, which the nodes share. The first reading pauses. */
-    private static Ticker slowAtFirst() {
-        AtomicInteger asked = new AtomicInteger();
+    /** The wall clock, which the nodes share. Each reading pauses first. */
+    private static Ticker slow() {
+
         return new Ticker() {
             @Override
             public long nanos() {
-                if (asked.getAndIncrement() == 0) {
-                    Engines.pass(Duration.ofMillis(50));
-                }
+                Engines.pass(Duration.ofMillis(50));
                 return wallMillis() * 1_000_000;
             }
 
@@ -52,11 +49,16 @@ final class FullBatchIT {
             Command[] commands = IntStream.range(0, 250)
                     .mapToObj(i -> Conversation.acquire("job-" + i, Conversation.token(i)))
                     .toArray(Command[]::new);
-            RecordedBatch batch = new RecordedBatch(proxy.address(), slowAtFirst(), commands);
+            RecordedBatch batch = new RecordedBatch(proxy.address(), slow(), commands);
 
             batch.run();
 
             assertThat(proxy.requestBytes()).as("more than one buffer").isGreaterThan(BUFFER_BYTES);
+            assertThat(batch.answers().stream()
+                            .map(answer -> answer.evidence().clock().sentNanos())
+                            .distinct())
+                    .as("one time of sending for each script call")
+                    .hasSize(3);
             assertThat(batch.answers()).allSatisfy(answer -> {
                 ClockSample clock = answer.evidence().clock();
                 assertThat(clock.nodeMillis())
