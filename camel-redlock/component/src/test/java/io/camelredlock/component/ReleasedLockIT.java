@@ -49,25 +49,13 @@ final class ReleasedLockIT extends OneLockContext {
                                 .to("redlock:orders?operation=release"))
                         .getException())
                 .isNull();
-        locks.awaitFree("orders");
-        Lease theirs = locks.heldByOther("orders");
-
-        workMayEnd.countDown();
-
-        await().atMost(LockContext.SOON).until(() -> locks.journal.has("acquired: false"));
-        theirs.release();
+        assertThatTheNextHolderExcludesTheCopy();
     }
 
     @Test
     void aCopyCannotEnterAFinishedBlock() throws Exception {
         assertThat(send(ReleasedLockIT::inABlock).getException()).isNull();
-        locks.awaitFree("orders");
-        Lease theirs = locks.heldByOther("orders");
-
-        workMayEnd.countDown();
-
-        await().atMost(LockContext.SOON).until(() -> locks.journal.has("acquired: false"));
-        theirs.release();
+        assertThatTheNextHolderExcludesTheCopy();
     }
 
     @Test
@@ -97,5 +85,15 @@ final class ReleasedLockIT extends OneLockContext {
         assertThat(done.getException()).isNull();
         assertThat(locks.journal.entries()).containsExactly("held");
         locks.awaitFree("orders");
+    }
+
+    private void assertThatTheNextHolderExcludesTheCopy() throws Exception {
+        locks.awaitFree("orders");
+        Lease theirs = locks.heldByOther("orders");
+
+        workMayEnd.countDown();
+
+        await().atMost(LockContext.SOON).until(() -> locks.journal.has("acquired: false"));
+        theirs.release();
     }
 }

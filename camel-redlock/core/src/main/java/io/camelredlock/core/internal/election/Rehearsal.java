@@ -36,30 +36,29 @@ public final class Rehearsal implements Ticker, ElectionListener {
 
     private static final AtomicBoolean PLAYED = new AtomicBoolean();
     private static final long NOW_MILLIS = 1_000_000;
-    private static final Incarnation DATA = new Incarnation("marker:run:data:1", "run", "data");
+    private static final Evidence CLEAN = new Evidence(
+            new Incarnation("marker:run:data:1", "run", "data"), new ClockSample(NOW_MILLIS, 0, 0), false, "");
 
     private final Queue<Call> calls = new ArrayDeque<>();
     private final List<Runnable> releaseNotices = new ArrayList<>();
-    private final LeaderElection election;
 
-    Rehearsal() {
-        Environment environment =
-                new Environment(this, (task, delay) -> () -> {}, Runnable::run, new SecureRandom(), () -> {});
-        List<ScriptedNode> nodes =
-                Stream.of("a", "b", "c").map(ScriptedNode::new).toList();
-        election =
-                new Redlock(nodes, RedlockOptions.builder().memberId(NAME).build(), environment).election(NAME, this);
-    }
+    Rehearsal() {}
 
     /** Rehearses unless this JVM has done so. */
     public static void once() {
         if (!PLAYED.getAndSet(true)) {
-            Guard.run(() -> new Rehearsal().play(), "{} failed; the first takeover will be slower", "The warm-up");
+            Guard.run(new Rehearsal()::play, "{} failed; the first takeover will be slower", "The warm-up");
         }
     }
 
     /** Follows, takes over and stops. Returns whether it led. */
     boolean play() {
+        Environment environment =
+                new Environment(this, (task, delay) -> () -> {}, Runnable::run, new SecureRandom(), () -> {});
+        List<ScriptedNode> nodes =
+                Stream.of("a", "b", "c").map(ScriptedNode::new).toList();
+        LeaderElection election =
+                new Redlock(nodes, RedlockOptions.builder().memberId(NAME).build(), environment).election(NAME, this);
         election.start();
         answer(Answer.held(1, "leader"));
         releaseNotices.forEach(Runnable::run);
@@ -72,8 +71,7 @@ public final class Rehearsal implements Ticker, ElectionListener {
 
     private void answer(Answer answer) {
         while (!calls.isEmpty()) {
-            calls.remove()
-                    .answer(answer.withEvidence(new Evidence(DATA, new ClockSample(NOW_MILLIS, 0, 0), false, "")));
+            calls.remove().answer(answer.withEvidence(CLEAN));
         }
     }
 

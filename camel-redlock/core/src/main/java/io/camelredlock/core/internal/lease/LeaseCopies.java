@@ -84,7 +84,7 @@ public final class LeaseCopies {
     /** Whether the node still has the data set that got the keys. A marker that was added since does not change it. */
     private boolean isSameData(int node, Incarnation incarnation) {
         if (incarnations[node].equals(incarnation)) {
-            return true;
+            return true; // A store with every vote would keep the garbage collector busy.
         }
         if (!Incarnations.isContinuedBy(incarnations[node], incarnation)) {
             return false;

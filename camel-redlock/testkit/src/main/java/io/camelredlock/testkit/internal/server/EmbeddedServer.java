@@ -21,21 +21,26 @@ public final class EmbeddedServer implements Server {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final Path binary = RedisBinary.path();
-    private final boolean debugCommands = !RedisBinary.isVersion6();
+    private final Path binary;
+    private final boolean debugCommands;
     private final Path folder = ProcessGuard.instance().newFolder("redis");
     private final Path log = folder.resolve("server.log");
     private final ServerSettings settings;
     private int port = Ports.free();
     private Process process;
 
-    private EmbeddedServer(ServerSettings settings) {
+    private EmbeddedServer(Path binary, boolean debugCommands, ServerSettings settings) {
+        this.binary = binary;
+        this.debugCommands = debugCommands;
         this.settings = settings;
         this.process = launch();
     }
 
     public static List<EmbeddedServer> startAll(List<ServerSettings> settings) {
-        return Server.startAll(settings, EmbeddedServer::new, EmbeddedServer::awaitFirstStart);
+        Path binary = RedisBinary.path();
+        boolean debugCommands = !RedisBinary.isVersion6(); // This may start a process, so the servers share it.
+        return Server.startAll(
+                settings, one -> new EmbeddedServer(binary, debugCommands, one), EmbeddedServer::awaitFirstStart);
     }
 
     @Override
