@@ -10,6 +10,7 @@ import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.time.Alarm;
+import io.camelredlock.core.internal.time.InFlight;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import io.camelredlock.core.internal.time.Timers;
 import java.util.Set;
@@ -31,7 +32,7 @@ public final class LockRegistry {
     private final AttemptThrottle throttle;
     private final LocalWaitQueue queue = new LocalWaitQueue();
     private final Set<AcquireLoop> loops = ConcurrentHashMap.newKeySet();
-    private final Set<CompletableFuture<Void>> attempts = ConcurrentHashMap.newKeySet();
+    private final InFlight attempts = new InFlight();
     private volatile boolean closed;
 
     public LockRegistry(NodeGroup nodes, NodeTrust trust, Timers timers, Leases leases, RedlockOptions options) {
@@ -123,22 +124,18 @@ public final class LockRegistry {
 
     /** Runs an attempt that {@link #close} waits for. */
     private <T> CompletableFuture<T> tracked(Caller caller, Supplier<CompletableFuture<T>> attempt) {
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        attempts.add(ended); // before closed is read: either close sees the attempt, or the attempt does not start
+        attempts.started(); // before closed is read: either close sees the attempt, or the attempt does not start
         CompletableFuture<T> result = closed || caller.done().isDone()
                 ? CompletableFuture.failedFuture(new RedlockClosedException())
                 : caller.serial().compose(attempt);
-        return result.whenComplete((value, failure) -> {
-            attempts.remove(ended);
-            ended.complete(null);
-        });
+        return result.whenComplete((value, failure) -> attempts.ended());
     }
 
     /** Cancels all acquisitions and releases all leases, including those that running attempts still win. */
     public CompletableFuture<Void> close() {
         closed = true;
         loops.forEach(AcquireLoop::cancel);
-        CompletableFuture<Void> running = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Void> running = attempts.idle();
         return CompletableFuture.allOf(leases.close(), running.thenCompose(ended -> leases.close()));
     }
 }

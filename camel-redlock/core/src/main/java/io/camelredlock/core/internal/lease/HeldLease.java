@@ -15,6 +15,7 @@ import io.camelredlock.core.internal.round.FencingAgreement;
 import io.camelredlock.core.internal.round.FencingRound;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.time.InFlight;
 import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import io.camelredlock.core.internal.time.Timers;
 import io.camelredlock.core.internal.time.UserCallbacks;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -36,7 +36,7 @@ public final class HeldLease implements Lease {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLease.class);
 
     /** What all leases of an engine share. The engine waits for the running {@code releases} when it closes. */
-    record Shared(NodeGroup nodes, NodeTrust trust, UserCallbacks callbacks, Set<CompletableFuture<?>> releases) {}
+    record Shared(NodeGroup nodes, NodeTrust trust, UserCallbacks callbacks, InFlight releases) {}
 
     private final NodeGroup nodes;
     private final NodeTrust trust;

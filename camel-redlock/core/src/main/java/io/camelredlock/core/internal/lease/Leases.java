@@ -5,6 +5,7 @@ import io.camelredlock.core.Loss;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.time.InFlight;
 import io.camelredlock.core.internal.time.Timers;
 import io.camelredlock.core.internal.time.UserCallbacks;
 import java.util.Collections;
@@ -12,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the leases of an engine and keeps track of those that are held. Thread-safe. */
@@ -25,7 +25,7 @@ public final class Leases {
     private volatile @Nullable Loss suspension;
 
     public Leases(NodeGroup nodes, NodeTrust trust, Timers timers, UserCallbacks callbacks, RedlockOptions options) {
-        this.shared = new HeldLease.Shared(nodes, trust, callbacks, ConcurrentHashMap.newKeySet());
+        this.shared = new HeldLease.Shared(nodes, trust, callbacks, new InFlight());
         this.timers = timers;
         this.options = options;
     }
@@ -76,6 +76,6 @@ public final class Leases {
             lease.state().end(Losses.CLOSED);
             lease.giveBack();
         });
-        return CompletableFuture.allOf(shared.releases().toArray(CompletableFuture<?>[]::new));
+        return shared.releases().idle();
     }
 }

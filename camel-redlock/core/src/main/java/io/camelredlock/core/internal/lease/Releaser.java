@@ -12,9 +12,9 @@ import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.internal.time.InFlight;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +26,13 @@ final class Releaser implements Round.Course {
 
     private final NodeGroup nodes;
     private final LeaseState lease;
-    private final Set<CompletableFuture<?>> running;
-    private final List<CompletableFuture<Release>> waiting = new ArrayList<>();
+    private final InFlight running;
+    private final List<CompletableFuture<Release>> waiting = new ArrayList<>(1);
 
     private boolean released;
     private boolean failedBefore;
 
-    Releaser(NodeGroup nodes, LeaseState lease, Set<CompletableFuture<?>> running) {
+    Releaser(NodeGroup nodes, LeaseState lease, InFlight running) {
         this.nodes = nodes;
         this.lease = lease;
         this.running = running;
@@ -41,8 +41,8 @@ final class Releaser implements Round.Course {
     /** Ends the lease at once, and starts or joins its release. Any thread may call it, also again after a failure. */
     CompletableFuture<Release> begin() {
         CompletableFuture<Release> result = new CompletableFuture<>();
-        running.add(result);
-        result.whenComplete((release, failure) -> running.remove(result));
+        result.whenComplete((release, failure) -> running.ended());
+        running.started();
         try {
             lease.isValid(); // an expiry that nobody has noticed yet stays the reason
         } finally { // even if the clock fails, or the lease would be extended for ever
