@@ -18,17 +18,32 @@ public final class Call {
     }
 
     private final Command command;
+    private final boolean isRenewal;
     private final Consumer<Answer> recipient;
     private final AtomicReference<State> state = new AtomicReference<>(State.QUEUED);
 
     public Call(Command command, Consumer<Answer> recipient) {
+        this(command, false, recipient);
+    }
+
+    /** Creates a call that may be a {@linkplain #isRenewal renewal}. */
+    public Call(Command command, boolean isRenewal, Consumer<Answer> recipient) {
         this.command = command;
+        this.isRenewal = isRenewal;
         this.recipient = recipient;
     }
 
     /** Returns the command. */
     public Command command() {
         return command;
+    }
+
+    /**
+     * Returns whether this call extends a grant whose counters the node has already shown to be high enough (S-F5). Unless it has lost
+     * them since, the node may then skip them, and need not repeat that an earlier grant vanished. A node can ignore this hint.
+     */
+    public boolean isRenewal() {
+        return isRenewal;
     }
 
     /** The node calls this before it writes the first byte. If it returns false, the node drops the call unanswered. */
@@ -43,8 +58,10 @@ public final class Call {
 
     /** The node calls this from its own thread. Repeated answers and answers to withdrawn calls are ignored. */
     public void answer(Answer answer) {
-        State before = state.getAndUpdate(now -> now == State.WITHDRAWN ? now : State.ANSWERED);
-        if (before == State.QUEUED || before == State.BEGUN) {
+        if (state.get() == State.QUEUED) {
+            begin();
+        }
+        if (state.compareAndSet(State.BEGUN, State.ANSWERED)) {
             recipient.accept(answer);
         }
     }

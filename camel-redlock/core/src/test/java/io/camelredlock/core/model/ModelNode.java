@@ -4,7 +4,6 @@ package io.camelredlock.core.model;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.ClockSample;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Mandate;
@@ -123,11 +122,6 @@ public final class ModelNode implements Node {
     public void padKeys(RedlockOptions own) {
         padMillis = (long)
                 (own.driftFactor() * own.longestMaxTtl().minus(own.maxTtl()).toMillis() / 2);
-    }
-
-    private Command padded(Command sent) {
-        long ttl = sent.ttlMillis() + padMillis;
-        return new Command(sent.verb(), sent.resources(), sent.tokens(), ttl, sent.fences(), sent.member());
     }
 
     /** Answers nothing, executes everything when thawed. */
@@ -257,7 +251,7 @@ public final class ModelNode implements Node {
                 Evidence shown = target.check();
                 wire.reply(() -> checked(shown));
             } else {
-                Answer answer = target.execute(padMillis == 0 ? call.command() : padded(call.command()));
+                Answer answer = ModelCall.execute(call, padMillis, target);
                 wire.reply(() -> answered(call, answer));
             }
         }

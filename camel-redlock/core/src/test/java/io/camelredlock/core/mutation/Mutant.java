@@ -99,6 +99,11 @@ enum Mutant {
             "if (quorum.isReachedBy(fence.settled())) {",
             "if (nodes.size() > 0) {",
             "FencingTest#unequalCountersAreRaisedBeforeTheLeaseIsHeld"),
+    EVERY_EXTENSION_IS_A_RENEWAL(
+            "LeaseCopies",
+            "return raised.get(node) && raisedTo.equals(fences);",
+            "return true;",
+            "FencingTest#theFirstExtensionThatReachesANodeRaisesItsCounter"),
     ANY_WALL_CLOCK_BELIEVED("ModelScript", "Math.min(proposal, (now + slack) * 1024 + 1023)", "proposal", "STRICT"),
     STEP_UNDONE_UNSEEN(
             "ClockSkewDetector",

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One extension of one lease (S-E1, S-E2). It asks every node that has the keys, counts those that were full at its start, and
@@ -50,6 +51,7 @@ final class ExtensionRound implements Round.Course {
     private final ExtensionVerdict counting;
     private ExtensionVerdict.Verdict verdict = ExtensionVerdict.Verdict.UNKNOWN;
     private long deadline;
+    private @Nullable List<Long> floors;
 
     /** {@code repair} runs when all votes of a successful round have arrived or timed out. */
     ExtensionRound(NodeGroup nodes, NodeTrust trust, LeaseState lease, Consumer<Result> whenDecided, Runnable repair) {
@@ -65,11 +67,17 @@ final class ExtensionRound implements Round.Course {
     }
 
     void begin(Verb verb, Duration ttl) {
-        List<Long> fences = verb == Verb.MINT ? trust.proposeFences(lease.request()) : lease.fences();
+        floors = verb == Verb.MINT ? null : lease.fences();
+        List<Long> fences = floors == null ? trust.proposeFences(lease.request()) : floors;
         deadline = lease.startExtension(trust.validity(Duration.ofMillis(ttl.toMillis())));
         Duration timeout = Duration.ofNanos(
                 Math.max(lease.request().ttl().toNanos() / 10, nodes.timeout().toNanos()));
         round.ask(timeout, node -> lease.command(nodes, node, verb, ttl, fences));
+    }
+
+    @Override
+    public boolean isRenewal(int node) {
+        return floors != null && copies.isRaised(node, floors);
     }
 
     @Override
@@ -118,6 +126,9 @@ final class ExtensionRound implements Round.Course {
     @Override
     public void settled(Votes votes) {
         round.withdrawUnwritten(); // or retries would pile up behind them until every lease is lost
+        if (floors != null) {
+            copies.raised(votes.granted(), floors);
+        }
         if (verdict == ExtensionVerdict.Verdict.EXTENDED && !lease.hasEnded()) {
             votes.each(Vote.Kind.LOST, (vote, node) -> copies.missing(node));
             votes.each(Vote.Kind.GRANTED, this::confirm);

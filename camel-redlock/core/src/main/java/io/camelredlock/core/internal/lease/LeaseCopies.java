@@ -35,6 +35,8 @@ public final class LeaseCopies {
     private final Incarnation[] incarnations;
     private final List<List<Token>> issued;
 
+    private final BitSet raised = new BitSet();
+    private List<Long> raisedTo = List.of();
     private long joins;
 
     public LeaseCopies(int nodes) {
@@ -107,12 +109,26 @@ public final class LeaseCopies {
         if (!full.get(node) && current(node).contains(under)) {
             provisional.set(node);
             deferred.clear(node);
+            raised.clear(node);
             incarnations[node] = incarnation;
             joined[node] = ++joins;
             if (isProof) {
                 promote(node);
             }
         }
+    }
+
+    /** Records the nodes on which an extension has raised the counters to these fencing tokens (S-F5). */
+    void raised(BitSet nodes, List<Long> fences) {
+        raised.clear();
+        raised.or(nodes);
+        if (!raisedTo.equals(fences)) {
+            raisedTo = fences;
+        }
+    }
+
+    boolean isRaised(int node, List<Long> fences) {
+        return raised.get(node) && raisedTo.equals(fences);
     }
 
     void missing(int node) {

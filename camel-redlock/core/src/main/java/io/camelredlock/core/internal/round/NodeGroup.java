@@ -22,7 +22,6 @@ import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -118,7 +117,7 @@ public final class NodeGroup {
 
     /** Sends a command outside of any round and ignores the vote. */
     public void send(int node, Command command) {
-        submit(node, call(node, command, answer -> {}));
+        submit(node, new Call(command, answer -> observe(node, answer.evidence())));
     }
 
     /** Records what a node showed of its data and clock. */
@@ -127,13 +126,6 @@ public final class NodeGroup {
             trust.histories().observe(node, evidence);
             observed[node] = evidence;
         }
-    }
-
-    Call call(int node, Command command, Consumer<Answer> recipient) {
-        return new Call(command, answer -> {
-            observe(node, answer.evidence());
-            recipient.accept(answer);
-        });
     }
 
     /** Like {@link Node#submit}. If the node throws, only its vote fails. */

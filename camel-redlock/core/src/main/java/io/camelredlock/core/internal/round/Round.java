@@ -39,6 +39,11 @@ public final class Round {
         /** A vote has arrived or timed out after the decision. An answer may follow its own timeout. */
         default void late(int node, Vote vote) {}
 
+        /** See {@link Call#isRenewal}. */
+        default boolean isRenewal(int node) {
+            return false;
+        }
+
         /** Lets the owner replace a vote before it counts. */
         default Vote judged(int node, Vote vote) {
             return vote;
@@ -124,7 +129,10 @@ public final class Round {
             if (command != null) {
                 asked.set(node);
                 int voter = node;
-                calls[node] = nodes.call(node, command, answer -> run(() -> answered(voter, command.verb(), answer)));
+                calls[node] = new Call(command, course.isRenewal(node), answer -> {
+                    nodes.observe(voter, answer.evidence());
+                    run(() -> answered(voter, command.verb(), answer));
+                });
             }
         }
         votes = Votes.awaited(calls.length, asked);

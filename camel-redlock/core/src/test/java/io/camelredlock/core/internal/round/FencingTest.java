@@ -67,6 +67,19 @@ class FencingTest {
     }
 
     @Test
+    void theFirstExtensionThatReachesANodeRaisesItsCounter() {
+        Lease lease = cluster.tryAcquire(a, "orders").orElseThrow();
+        cluster.pass(Duration.ofMillis(10));
+        cluster.servers().get(2).setCounter(ORDERS, 1);
+
+        cluster.await(lease.extendAsync(Duration.ofSeconds(3)));
+        cluster.pass(Duration.ofMillis(10));
+
+        assertThat(cluster.servers())
+                .allMatch(server -> server.isHeldBy(a.redlock().options().memberId(), ORDERS, lease.fencingToken()));
+    }
+
+    @Test
     void aQuorumThatLostItsCountersStillGrantsGreaterTokens() {
         long before = acquire().fencingToken();
         cluster.servers().get(0).forget();

@@ -97,7 +97,7 @@ public final class Batch {
     private Write write(List<Entry> open, CommandPipeline connection) {
         List<List<Entry>> groups = open.size() == 1
                 ? List.of(open)
-                : CallGroups.of(open, Entry::command, (one, other) -> sharesCalls && scripts.canShare(one, other));
+                : CallGroups.of(open, entry -> entry.call, (one, other) -> sharesCalls && scripts.canShare(one, other));
         boolean needsInfo = false;
         for (List<Entry> group : groups) {
             // The clock is read before each call, because a full buffer flushes itself.
@@ -106,7 +106,7 @@ public final class Batch {
             Command first = group.get(0).command();
             connection.sendCommand(
                     sharesCalls && scripts.isShareable(first)
-                            ? scripts.shared(commands(group), sendsHashes)
+                            ? scripts.shared(calls(group), sendsHashes)
                             : scripts.single(first, sendsHashes));
             needsInfo |= scripts.isEvidence(first.verb());
         }
@@ -235,12 +235,12 @@ public final class Batch {
         }
     }
 
-    private static List<Command> commands(List<Entry> group) {
-        List<Command> commands = new ArrayList<>(group.size());
+    private static List<Call> calls(List<Entry> group) {
+        List<Call> calls = new ArrayList<>(group.size());
         for (Entry entry : group) {
-            commands.add(entry.command());
+            calls.add(entry.call);
         }
-        return commands;
+        return calls;
     }
 
     /** What one write sent: a script call for each group. */

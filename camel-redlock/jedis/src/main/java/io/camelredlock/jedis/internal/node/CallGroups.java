@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
+import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Resource;
 import java.util.ArrayList;
@@ -19,19 +20,20 @@ final class CallGroups {
     private CallGroups() {}
 
     /** Each item joins the first group that it can share and that follows all earlier commands for its resources. */
-    static <T> List<List<T>> of(List<T> items, Function<T, Command> commandOf, BiPredicate<Command, Command> canShare) {
+    static <T> List<List<T>> of(List<T> items, Function<T, Call> callOf, BiPredicate<Call, Call> canShare) {
 
         List<List<T>> groups = new ArrayList<>();
         Map<Resource, Integer> lastGroups = new HashMap<>(2 * items.size());
         for (T item : items) {
-            Command command = commandOf.apply(item);
+            Call call = callOf.apply(item);
+            Command command = call.command();
             int at = 0;
             for (Resource resource : command.resources()) {
                 at = Math.max(at, lastGroups.getOrDefault(resource, -1) + 1);
             }
             for (; at < groups.size(); at++) {
                 List<T> group = groups.get(at);
-                if (group.size() < LARGEST && canShare.test(commandOf.apply(group.get(0)), command)) {
+                if (group.size() < LARGEST && canShare.test(callOf.apply(group.get(0)), call)) {
                     break;
                 }
             }

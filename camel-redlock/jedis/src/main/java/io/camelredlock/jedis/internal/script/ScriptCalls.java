@@ -2,6 +2,7 @@
 package io.camelredlock.jedis.internal.script;
 
 import io.camelredlock.core.Answer;
+import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
@@ -60,8 +61,11 @@ public final class ScriptCalls {
                 && command.tokens().size() == 1;
     }
 
-    public boolean canShare(Command one, Command other) {
+    public boolean canShare(Call first, Call second) {
+        Command one = first.command();
+        Command other = second.command();
         return one.verb() == other.verb()
+                && first.isRenewal() == second.isRenewal()
                 && isShareable(one)
                 && isShareable(other)
                 && one.ttlMillis() == other.ttlMillis()
@@ -70,14 +74,14 @@ public final class ScriptCalls {
     }
 
     /** One call for commands that {@link #canShare} it. */
-    public CommandArguments shared(List<Command> commands, boolean byHash) {
-        Command first = commands.get(0);
+    public CommandArguments shared(List<Call> calls, boolean byHash) {
+        Command first = calls.get(0).command();
         boolean isRelease = first.verb().isRelease();
         CommandArguments arguments = Scripts.shared(first.verb()).call(byHash);
-        arguments.add(Argument.of(2L * commands.size() + (isRelease ? 0 : nodeKeys.size())));
-        for (Command command : commands) {
-            String own = keys.own(command.resources().get(0));
-            arguments.add(Argument.of(own)).add(Argument.of(keys.meta(own)));
+        arguments.add(Argument.of(2L * calls.size() + (isRelease ? 0 : nodeKeys.size())));
+        for (Call call : calls) {
+            byte[] own = keys.encodedOwn(call.command().resources().get(0));
+            arguments.add(new Argument(own)).add(new Argument(keys.encodedMeta(own)));
         }
         if (isRelease) {
             arguments.add(wakes(first));
@@ -90,10 +94,12 @@ public final class ScriptCalls {
                     .add(Argument.of(first.member()))
                     .add(keepMillis(first.resources().get(0)));
         }
-        for (Command command : commands) {
-            arguments.add(Argument.of(command.tokens().get(0).value()));
-            if (!isRelease) {
-                arguments.add(fence(command, 0));
+        for (Call call : calls) {
+            arguments.add(Argument.of(call.command().tokens().get(0).value()));
+        }
+        if (!isRelease && !calls.get(0).isRenewal()) {
+            for (Call call : calls) {
+                arguments.add(fence(call.command(), 0));
             }
         }
         return arguments;

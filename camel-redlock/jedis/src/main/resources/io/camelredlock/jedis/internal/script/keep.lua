@@ -1,10 +1,11 @@
 -- Does what extend.lua does, for many leases.
 --
--- KEYS, ARGV  see shared.lua; the number is the floor of the counter
+-- KEYS, ARGV  see shared.lua; the number is the floor of the counter, and a call of renewals has none (S-F5)
 -- Lines       OK counter | LOST absent-other-or-forced | ALONE
 
 local hasGreaterThan = redis.REDIS_VERSION_NUM -- both came with Redis 7
 local hourOfEnds = now + ttl - (now + ttl) % HOUR
+local isRenewal = #ARGV == 5 + count
 local hasExtended = false
 
 -- Never shortens the grant, because this command may be late. Returns its end.
@@ -18,16 +19,16 @@ local function prolong(own)
   return isLonger and string.format('%.0f', now + left) or ends
 end
 
-for i = 1, count do
-  local own, meta, token, floor = KEYS[2 * i - 1], KEYS[2 * i], ARGV[4 + 2 * i], ARGV[5 + 2 * i]
+local function extend(i, own, meta, token)
   local value, old = try('GET', own), try('HMGET', meta, 'c', 'x', 'v')
+  local floor = ARGV[5 + count + i] or old[1] or '0'
   local counter, vanishedEnd = old[1] or '0', old[3] and tonumber(old[3]) or 0
-  if counter ~= floor then -- S-F5
+  if isRenewal or counter ~= floor then -- S-F5
     counter = string.find(counter, '^%d+$') and (counter + 0 > floor + 0 and counter or floor)
   end
   local isForeign = old.err or type(value) == 'table' or not counter or counter + 0 > highestCounter
 
-  if isForeign or vanishedEnd > now + longest then
+  if isForeign or vanishedEnd > now + longest or isRenewal and value == token and not old[1] then
     report(i, 'ALONE', false, '')
   elseif value ~= token then
     report(i, 'LOST', vanishedEnd > now + 2, call('HMGET', meta, 'f')[1] == token and 'forced' or value and 'other' or 'absent')
@@ -44,6 +45,25 @@ for i = 1, count do
     if counter ~= floor or vanishedEnd > now + 2 then
       report(i, 'OK', vanishedEnd > now + 2, counter)
     end
+  end
+end
+
+-- A renewal only moves the end of a grant and does not read the meta hash. It fails if the hash is lost or the clock was set back.
+local function moveEnd(own, meta, token)
+  local added = try('GET', own) == token and call('PEXPIRE', own, ttl, 'GT') == 1 and try('HSET', meta, 'x', ends)
+  if added == 1 then
+    call('HDEL', meta, 'x') -- a hash created here would never expire
+  end
+  return added == 0
+end
+
+local mayMoveEnds = isRenewal and hasGreaterThan and hourOfEnds < now -- extend() renews the hash at the turn of each hour
+for i = 1, count do
+  local own, meta, token = KEYS[2 * i - 1], KEYS[2 * i], ARGV[5 + i]
+  if mayMoveEnds and moveEnd(own, meta, token) then
+    hasExtended = true
+  else
+    extend(i, own, meta, token)
   end
 end
 

@@ -2,14 +2,15 @@
 --
 -- KEYS    the key and the meta hash of each lease, then the keys of the node; see common.lua
 -- ARGV    1 accepted fingerprints  2 longest ttl, ms  3 ttl, ms  4 member  5 how long a meta hash outlives its grant, ms (0: for ever);
---         then the token and the fencing number of each lease
+--         then the token of each lease, then the fencing number of each
 -- Result  CONFIG … fingerprint, as in common.lua, or OK … and one line for each lease that did not simply succeed with its number:
 --         its position from 1, the verdict, whether a grant vanished (1 or 0), and the details of the verdict.
 --         The verdict ALONE marks a rare case: nothing was written for that lease, and the client sends it to the general script.
 
+local KEYS, ARGV = KEYS, ARGV -- locals are faster than globals
 local HOUR = 3600000
 local longest, member = ARGV[2] + 0, ARGV[4]
-local count = (#ARGV - 5) / 2
+local count = math.floor((#KEYS - 1) / 2)
 local config, found = KEYS[2 * count + 1], marker(KEYS[2 * count + 2])
 local theirs = call('GET', config)
 if not isServed(config, theirs) then

@@ -6,7 +6,7 @@
 local lowest, highest = (now - longest / 8) * 1024, (now + longest / 8) * 1024 + 1023
 
 for i = 1, count do
-  local own, meta, token, proposal = KEYS[2 * i - 1], KEYS[2 * i], ARGV[4 + 2 * i], ARGV[5 + 2 * i]
+  local own, meta, token, proposal = KEYS[2 * i - 1], KEYS[2 * i], ARGV[5 + i], ARGV[5 + count + i]
   local old = try('HMGET', meta, 'c', 'x', 'v', 'w')
   local counter = not old[1] and 0 or string.find(old[1], '^%d+$') and old[1] + 0
   local lastEnd, vanishedEnd = old[2] and tonumber(old[2]) or 0, old[3] and tonumber(old[3]) or 0

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -71,13 +72,17 @@ class KeysTest {
                 "\n}"
             })
     void theMetaHashSharesTheSlotOfItsKey(String name) {
-        for (Keys keys : List.of(DEFAULT, BARE, new Keys("{"), new Keys("}:"))) {
+        for (Keys keys : List.of(DEFAULT, BARE, new Keys("{"), new Keys("}:"), new Keys("redlock:", "{um}"))) {
             for (Resource resource : List.of(Resource.lock(name), Resource.leadership(name))) {
                 String own = keys.own(resource);
                 assertThat(slot(keys.meta(own)))
                         .as(own + " and " + keys.meta(own))
                         .isEqualTo(slot(own));
                 assertThat(HashSlot.of(own)).isEqualTo(slot(own));
+                assertThat(keys.encodedOwn(resource)).asString(UTF_8).isEqualTo(own);
+                assertThat(keys.encodedMeta(own.getBytes(UTF_8)))
+                        .asString(UTF_8)
+                        .isEqualTo(keys.meta(own));
             }
         }
     }
