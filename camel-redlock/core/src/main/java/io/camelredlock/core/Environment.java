@@ -55,6 +55,7 @@ public record Environment(
         Rehearsal.once();
         JdkScheduler scheduler = new JdkScheduler(threads);
         scheduler.schedule(() -> {}, Long.MAX_VALUE).cancel(); // loads the timer classes now
+        scheduler.schedule(() -> {}, 0).cancel();
         SecureRandom random = new SecureRandom();
         random.nextLong(); // seeds it now
         return new Environment(

@@ -67,12 +67,12 @@ public final class ReleaseNotifications implements NodeListener {
     }
 
     private void each(Resource resource, BiConsumer<Node, Resource> action) {
-        if (enabled) {
-            nodes.all()
-                    .forEach(node -> Guard.run(
-                            () -> action.accept(node, resource),
-                            "Cannot change the subscriptions on node {}; waiters poll it instead",
-                            node.name()));
+        for (int number = 0; enabled && number < nodes.size(); number++) {
+            Node node = nodes.all().get(number);
+            Guard.run(
+                    () -> action.accept(node, resource),
+                    "Cannot change the subscriptions on node {}; waiters poll it instead",
+                    nodes.name(number));
         }
     }
 

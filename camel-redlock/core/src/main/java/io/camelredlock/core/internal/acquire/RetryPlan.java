@@ -28,6 +28,8 @@ final class RetryPlan {
     /** A generous estimate of the time that it takes to notify one more waiter. */
     private static final long NOTIFICATION = 200_000;
 
+    private static final Vote FREE = Votes.vote("", Answer.lost(Answer.ABSENT));
+
     private final Quorum quorum;
     private final int size;
     private final NodeHistories histories;
@@ -82,7 +84,7 @@ final class RetryPlan {
     long afterRelease(int node, int notified) {
         boolean wasFree = quorum.isReachedBy(released);
         released.set(node);
-        taken = taken.with(node, Votes.vote("", Answer.lost(Answer.ABSENT)));
+        taken = taken.with(node, FREE);
         waiters = Math.max(waiters, notified);
         if (wasFree || hasHolder(taken)) {
             return UNCHANGED;

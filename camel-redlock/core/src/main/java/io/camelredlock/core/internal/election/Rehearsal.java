@@ -56,12 +56,13 @@ public final class Rehearsal implements Ticker, ElectionListener {
         Environment environment =
                 new Environment(this, (task, delay) -> () -> {}, Runnable::run, new SecureRandom(), () -> {});
         List<ScriptedNode> nodes =
-                Stream.of("a", "b", "c").map(ScriptedNode::new).toList();
+                Stream.of("a", "b", "c", "d", "e").map(ScriptedNode::new).toList();
         LeaderElection election =
                 new Redlock(nodes, RedlockOptions.builder().memberId(NAME).build(), environment).election(NAME, this);
         election.start();
         answer(Answer.held(1, "leader"));
         releaseNotices.forEach(Runnable::run);
+        calls.remove().answer(Answer.held(1, "leader")); // The attempt often overtakes the release on a node.
         answer(Answer.granted(List.of(1L)));
         boolean led = election.isLeader();
         election.stop(CompletableFuture.completedFuture(null));

@@ -122,7 +122,8 @@ public final class NodeGroup {
 
     /** Records what a node showed of its data and clock. */
     public void observe(int node, Evidence evidence) {
-        if (evidence != observed[node]) { // the answers of one script call share their evidence
+        // A release shows nothing, and the answers of one script call share their evidence.
+        if (evidence != Evidence.NONE && evidence != observed[node]) {
             trust.histories().observe(node, evidence);
             observed[node] = evidence;
         }

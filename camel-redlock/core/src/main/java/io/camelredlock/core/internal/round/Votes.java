@@ -108,7 +108,10 @@ public final class Votes {
 
     /** The member that enough nodes name as the holder, or null. */
     public @Nullable String holder(Predicate<BitSet> enough) {
-        for (Vote candidate : list()) {
+        for (Vote candidate : votes) {
+            if (candidate == null || candidate.kind() != Vote.Kind.HELD) {
+                continue;
+            }
             String member = candidate.answer().holder();
             BitSet naming = new BitSet();
             each(

@@ -84,11 +84,8 @@ public final class NodeClocks {
         }
         long earliest = quorum.earliest(clocks);
         BitSet wrong = new BitSet();
-        if (isSure) {
-            known.stream()
-                    .filter(node ->
-                            isWrong(clocks[node] - earliest, view.wrong().get(node)))
-                    .forEach(wrong::set);
+        for (int node = 0; isSure && node < clocks.length; node++) {
+            wrong.set(node, known.get(node) && isWrong(clocks[node] - earliest, isWrong(node)));
         }
         view = new View(earliest, isSure, wrong);
     }

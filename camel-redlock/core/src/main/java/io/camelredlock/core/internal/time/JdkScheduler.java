@@ -96,8 +96,8 @@ public final class JdkScheduler implements Scheduler {
                 inbox.poll();
             }
         } finally {
-            if (!inbox.isEmpty()) {
-                scheduleSweep();
+            if (!inbox.isEmpty() || !slots.isEmpty()) {
+                scheduleSweep(); // The holder of a lease then never has to wake this thread.
             }
         }
     }

@@ -78,11 +78,11 @@ class JdkSchedulerTest {
         onTimerThread(() -> IntStream.rangeClosed(1, TIMERS)
                 .forEach(i -> timers.add(
                         scheduler.schedule(() -> {}, Duration.ofHours(i).toNanos()))));
-        assertThat(scheduler.queued()).isEqualTo(TIMERS);
+        assertThat(scheduler.queued()).isGreaterThanOrEqualTo(TIMERS);
 
         onTimerThread(() -> timers.forEach(Timer::cancel));
 
-        assertThat(scheduler.queued()).isZero();
+        assertThat(scheduler.queued()).as("at most the next sweep").isLessThanOrEqualTo(1);
     }
 
     @Test
@@ -94,7 +94,6 @@ class JdkSchedulerTest {
                     () -> {
                         cancelled.cancel();
                         cancelled.cancel();
-                        scheduler.schedule(() -> {}, LONG);
                     },
                     LONG);
         }));

@@ -31,6 +31,7 @@ public final class ChannelSocket extends Socket {
     private volatile @Nullable Readiness input;
     private volatile @Nullable Readiness output;
     private volatile boolean isClosed;
+    private boolean isDrained; // the reader has taken all input that it knows of
 
     ChannelSocket() throws IOException {
         channel = SocketChannel.open();
@@ -57,7 +58,8 @@ public final class ChannelSocket extends Socket {
 
     /** Sleeps until input arrives (true), another thread calls {@link #wake}, or the time is over. */
     boolean sleep(long nanos) throws IOException {
-        return connected(idle).await(TimeUnit.NANOSECONDS.toMillis(nanos));
+        isDrained = !connected(idle).await(TimeUnit.NANOSECONDS.toMillis(nanos));
+        return !isDrained;
     }
 
     /** Ends the present sleep, or the next one. From any thread. */
@@ -146,7 +148,7 @@ public final class ChannelSocket extends Socket {
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
             ByteBuffer buffer = ByteBuffer.wrap(into, offset, length);
-            int read = channel.read(buffer);
+            int read = isDrained ? 0 : channel.read(buffer);
             while (read == 0 && length > 0) {
                 boolean isReady = awaitInput();
                 read = channel.read(buffer);
@@ -156,6 +158,7 @@ public final class ChannelSocket extends Socket {
                     throw new SocketTimeoutException("no answer in time");
                 }
             }
+            isDrained = read < length;
             return read;
         }
 

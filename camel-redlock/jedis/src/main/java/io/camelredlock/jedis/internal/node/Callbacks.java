@@ -20,6 +20,7 @@ public final class Callbacks {
 
     private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
     private static final Pattern MESSAGE = Pattern.compile("released ([1-9]\\d{0,5})|taken (\\d{1,15}) (.*)");
+    private static final String ONLY_WAITER = "released 1";
 
     private final Node node;
     private @Nullable NodeListener listener;
@@ -54,17 +55,24 @@ public final class Callbacks {
         if (message.equals("counting")) {
             return;
         }
-        Matcher parts = MESSAGE.matcher(message);
         try {
-            if (!parts.matches()) {
-                listener().released(node, resource);
-            } else if (parts.group(1) != null) {
-                listener().released(node, resource, Integer.parseInt(parts.group(1)));
+            if (message.equals(ONLY_WAITER)) {
+                listener().released(node, resource, 1); // This waiter does not pause, so it would feel the parsing.
             } else {
-                listener().taken(node, resource, new Answer.Present(parts.group(3), Long.parseLong(parts.group(2))));
+                dispatch(resource, MESSAGE.matcher(message));
             }
         } catch (RuntimeException | Error thrown) {
             report(thrown); // No lambda here: linking it would delay the first takeover of a standby.
+        }
+    }
+
+    private void dispatch(Resource resource, Matcher parts) {
+        if (!parts.matches()) {
+            listener().released(node, resource);
+        } else if (parts.group(1) != null) {
+            listener().released(node, resource, Integer.parseInt(parts.group(1)));
+        } else {
+            listener().taken(node, resource, new Answer.Present(parts.group(3), Long.parseLong(parts.group(2))));
         }
     }
 
