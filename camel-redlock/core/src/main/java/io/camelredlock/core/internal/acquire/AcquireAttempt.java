@@ -63,6 +63,11 @@ final class AcquireAttempt {
 
     /** Picks the grants to rely on. If they do not rule out a previous holder, returns when its lease must have ended. */
     private CompletableFuture<OptionalLong> trust(@Nullable GrantTrust[] granted) {
+        BitSet evident = trust.rule().evident(granted);
+        if (nodes.quorum().isReachedBy(evident)) {
+            grants.relyOn(evident);
+            return CompletableFuture.completedFuture(OptionalLong.empty());
+        }
         return new ClockRecheck(nodes, trust, timers, caller, grants)
                 .run(granted)
                 .thenApply(checked -> {

@@ -36,7 +36,7 @@ public final class ElectionEvents {
                 listener.gained(election);
             }
         });
-        if (!(listener instanceof Rehearsal)) {
+        if (LOG.isInfoEnabled() && !(listener instanceof Rehearsal)) {
             LOG.info(
                     "Leader of '{}', {} ms left, {}",
                     election.namespace(),

@@ -113,7 +113,8 @@ public record TakeoverRule(Takeover takeover, Quorum quorum, long waitNanos) {
         };
     }
 
-    private BitSet evident(@Nullable GrantTrust[] grants) {
+    /** The grants that rule out a previous holder. */
+    public BitSet evident(@Nullable GrantTrust[] grants) {
         return switch (takeover) {
             case CLASSIC -> all(grants);
             case STRICT -> new BitSet();

@@ -122,7 +122,7 @@ public final class Keys {
      */
     public void check(Resource resource) {
         String own = own(resource);
-        if (HashSlot.isTagged(own.substring(cellTag.length())) && (own.endsWith(META) || own.endsWith(ODD_META))) {
+        if ((own.endsWith(META) || own.endsWith(ODD_META)) && HashSlot.isTagged(own.substring(cellTag.length()))) {
             throw refused(resource, "with a hash tag in braces it must not end with '" + META + "'");
         }
         if (resource.space() == Space.LOCK && own.startsWith(leaderships)) {
