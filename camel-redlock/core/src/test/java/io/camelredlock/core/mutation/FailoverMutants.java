@@ -49,7 +49,7 @@ final class FailoverMutants {
     static final List<Mutation> IN_THE_MODEL = List.of(
             new Mutation(
                     "S-N5 short keys are not padded",
-                    "ModelNode",
+                    "ModelCall",
                     " + padMillis",
                     "",
                     "MixedTtlScheduleTest#aShortLeaseSurvivesAToleratedClockStep"),

@@ -113,7 +113,7 @@ final class GrantedNodes {
                 joinLate();
             }
         });
-        return round.ask(commands);
+        return round.askNow(nodes.timeout(), commands);
     }
 
     void replace(int node, Vote vote) {

@@ -133,19 +133,26 @@ final class Extender {
     }
 
     private void enqueue(Queued round) {
-        queue.add(round);
-        proceed();
+        if (busy || !queue.isEmpty()) {
+            queue.add(round);
+            proceed();
+        } else {
+            beginOrFail(round);
+        }
     }
 
     private void proceed() {
         while (!busy && !queue.isEmpty()) {
-            Queued first = queue.remove();
-            try {
-                begin(first);
-            } catch (RuntimeException | Error failure) {
-                first.fail(() -> failure);
-                throw failure;
-            }
+            beginOrFail(queue.remove());
+        }
+    }
+
+    private void beginOrFail(Queued round) {
+        try {
+            begin(round);
+        } catch (RuntimeException | Error failure) {
+            round.fail(() -> failure);
+            throw failure;
         }
     }
 

@@ -70,7 +70,7 @@ final class Releaser implements Round.Course {
         }
         waiting.add(result);
         if (waiting.size() == 1) {
-            new Round(nodes, lease.serial(), this).ask(this::command);
+            new Round(nodes, lease.serial(), this).askNow(nodes.timeout(), this::command);
         }
     }
 

@@ -78,7 +78,25 @@ public final class Round {
     }
 
     public CompletableFuture<Votes> ask(Duration timeout, IntFunction<@Nullable Command> commands) {
-        run(() -> send(timeout, commands));
+        run(() -> {
+            send(timeout, commands);
+            progress();
+        });
+        return decision;
+    }
+
+    /** Like {@link #ask}, for a caller in the serial executor. It sends at once, but all events still follow the caller's step. */
+    public CompletableFuture<Votes> askNow(Duration timeout, IntFunction<@Nullable Command> commands) {
+        try {
+            send(timeout, commands);
+            if (sent.cardinality() < calls.length) {
+                run(this::progress);
+            }
+        } catch (RuntimeException | Error failure) {
+            run(() -> {
+                throw failure;
+            });
+        }
         return decision;
     }
 
@@ -141,7 +159,6 @@ public final class Round {
         }
         timer = nodes.startTimeout(timeout, () -> run(() -> timeOut(timeout)));
         sending = false;
-        progress();
     }
 
     private void submit(int node) {

@@ -30,6 +30,11 @@ public final class BatchSize {
         return size;
     }
 
+    /** The limit for a batch of nothing but renewals. They are cheap, and no takeover depends on their clock samples. */
+    public int forRenewals() {
+        return Math.min(LARGEST, 8 * size);
+    }
+
     /** Records a finished batch. */
     public void answered(int commands, long tookNanos) {
 

@@ -111,10 +111,12 @@ public final class CallQueue {
     }
 
     /** Takes and begins the calls of one batch, and answers those that the node refuses by now. */
-    List<Call> begin(int most, Callbacks callbacks) {
+    List<Call> begin(BatchSize size, Callbacks callbacks) {
         List<Call> begun = new ArrayList<>();
-        while (begun.size() < most) {
-            Call call = calls.poll();
+        boolean areRenewals = true;
+        for (Call next = calls.peek(); next != null; next = calls.peek()) {
+            areRenewals &= next.isRenewal();
+            Call call = begun.size() < (areRenewals ? size.forRenewals() : size.get()) ? calls.poll() : null;
             if (call == null) {
                 break;
             }

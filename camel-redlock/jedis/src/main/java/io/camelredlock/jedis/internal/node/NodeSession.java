@@ -54,7 +54,7 @@ final class NodeSession {
             parts.subscriptions().tend(timer.lastReplyNanos());
             connection.setSoTimeout(parts.patience().readTimeoutMillis());
             monitor.renewCredentials();
-            List<Call> calls = queue.begin(batchSize.get(), parts.callbacks());
+            List<Call> calls = queue.begin(batchSize, parts.callbacks());
             if (!calls.isEmpty()) {
                 finish(begin(calls));
             }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Outcome;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.JedisNodes;
+import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.internal.connection.ServerIdentities;
 import io.camelredlock.jedis.internal.connection.Sleeper;
@@ -33,6 +36,30 @@ class CallQueueTest {
         assertThat(queue.poll()).isSameAs(acquire);
         assertThat(queue.poll()).isSameAs(release);
         assertThat(queue.poll()).isNull();
+    }
+
+    @Test
+    void onlyABatchOfNothingButRenewalsExceedsTheUsualSize() {
+        BatchSize size = new BatchSize(LONG);
+        Callbacks callbacks = new Callbacks(JedisNodes.create(
+                        JedisOptions.builder().nodes("a:1").build(),
+                        RedlockOptions.defaults(),
+                        neverStarted -> {},
+                        Conversation.TICKER)
+                .get(0));
+        offerRenewals(size.forRenewals() + size.get() + 1);
+        queue.offer(acquire);
+        offerRenewals(size.forRenewals());
+
+        assertThat(queue.begin(size, callbacks)).hasSize(size.forRenewals());
+        assertThat(queue.begin(size, callbacks)).hasSize(size.get() + 1);
+        assertThat(queue.begin(size, callbacks)).startsWith(acquire).hasSize(size.get());
+    }
+
+    private void offerRenewals(int count) {
+        for (int i = 0; i < count; i++) {
+            queue.offer(new Call(Conversation.extend("job" + i, Conversation.token(i), 1), true, answer -> {}));
+        }
     }
 
     @Test
