@@ -21,7 +21,7 @@ final class NextLeader {
         for (int count : new int[] {1, 5}) {
             NextLeader times = new NextLeader();
             try (RedisNodes nodes = RedisNodes.start(count)) {
-                for (int i = 0; i < Scale.of(arguments).pick(1, 7); i++) {
+                for (int i = 0; i < Scale.of(arguments).pick(1, 15); i++) {
                     times.measure(nodes, "namespace-" + i);
                 }
             }

@@ -137,7 +137,7 @@ final class Extender {
             queue.add(round);
             proceed();
         } else {
-            beginOrFail(round);
+            beginOrFail(round); // A store into the long-lived queue would keep the garbage collector busy.
         }
     }
 

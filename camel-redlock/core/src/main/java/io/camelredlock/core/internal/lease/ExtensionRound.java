@@ -51,7 +51,7 @@ final class ExtensionRound implements Round.Course {
     private final ExtensionVerdict counting;
     private ExtensionVerdict.Verdict verdict = ExtensionVerdict.Verdict.UNKNOWN;
     private long deadline;
-    private @Nullable List<Long> floors;
+    private @Nullable List<Long> floors; // null in a round that mints
 
     /** {@code repair} runs when all votes of a successful round have arrived or timed out. */
     ExtensionRound(NodeGroup nodes, NodeTrust trust, LeaseState lease, Consumer<Result> whenDecided, Runnable repair) {

@@ -53,7 +53,7 @@ public final class NodeHistories {
         if (options.fencing() && clocks.observe(node, shown.clock())) {
             logWrongClocks();
         }
-        if (isWatching() && (shown.clock().nodeMillis() != 0 || !shown.equals(Evidence.NONE))) {
+        if (isWatching() && !shown.equals(Evidence.NONE)) {
             histories.get(node).observe(shown, time::notBehind);
         }
     }

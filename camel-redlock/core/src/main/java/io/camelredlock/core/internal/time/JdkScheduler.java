@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public final class JdkScheduler implements Scheduler {
     private final ScheduledThreadPoolExecutor timers;
     private final Queue<LongTimer> inbox = new ConcurrentLinkedQueue<>();
     private final Map<Long, Slot> slots = new HashMap<>(); // confined to the timer thread
-    private volatile boolean isSweepScheduled;
+    private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
 
     public JdkScheduler(ThreadFactory threads) {
         timers = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
@@ -76,12 +77,11 @@ public final class JdkScheduler implements Scheduler {
     }
 
     private void scheduleSweep() {
-        if (!isSweepScheduled) {
-            isSweepScheduled = true;
+        if (!isSweepScheduled.get() && isSweepScheduled.compareAndSet(false, true)) {
             try {
                 var unused = after(SWEEP_NANOS, this::sweep);
             } catch (RuntimeException | Error refused) {
-                isSweepScheduled = false;
+                isSweepScheduled.set(false);
                 throw refused;
             }
         }
@@ -89,7 +89,7 @@ public final class JdkScheduler implements Scheduler {
 
     /** A timer leaves the inbox only after it was filed, so that a lack of memory loses none. */
     private void sweep() {
-        isSweepScheduled = false;
+        isSweepScheduled.set(false);
         try {
             for (LongTimer timer = inbox.peek(); timer != null; timer = inbox.peek()) {
                 timer.file();

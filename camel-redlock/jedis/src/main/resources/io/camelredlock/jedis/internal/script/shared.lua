@@ -5,7 +5,7 @@
 --         then the token of each lease, then the fencing number of each
 -- Result  CONFIG … fingerprint, as in common.lua, or OK … and one line for each lease that did not simply succeed with its number:
 --         its position from 1, the verdict, whether a grant vanished (1 or 0), and the details of the verdict.
---         The verdict ALONE marks a rare case: nothing was written for that lease, and the client sends it to the general script.
+--         The verdict ALONE marks a rare case: the client sends that lease to the general script.
 
 local KEYS, ARGV = KEYS, ARGV -- locals are faster than globals
 local HOUR = 3600000
