@@ -53,7 +53,9 @@ public final class NodeHistories {
         if (options.fencing() && clocks.observe(node, shown.clock())) {
             logWrongClocks();
         }
-        if (isWatching() && !shown.equals(Evidence.NONE)) {
+        // The clock is tested first, because the generated equals is slow until the JIT compiler has optimized it.
+        boolean isEmpty = shown.clock().nodeMillis() == 0 && shown.equals(Evidence.NONE);
+        if (isWatching() && !isEmpty) {
             histories.get(node).observe(shown, time::notBehind);
         }
     }
