@@ -38,7 +38,8 @@ public interface BootClock {
 
         private final RandomAccessFile file;
         private final byte[] text = new byte[64];
-        private long last;
+        private volatile long last;
+        private volatile long readAtMillis;
 
         public Uptime(RandomAccessFile file) throws IOException {
             this.file = file;
@@ -46,13 +47,22 @@ public interface BootClock {
         }
 
         @Override
-        public synchronized long nanos() {
+        public long nanos() {
+            // A suspension also moves the wall clock, which is far cheaper to read than the file.
+            long millis = System.currentTimeMillis();
+            if (millis != readAtMillis) {
+                refresh(millis);
+            }
+            return last;
+        }
+
+        private synchronized void refresh(long millis) {
             try {
                 last = read();
+                readAtMillis = millis;
             } catch (IOException | NumberFormatException unreadable) {
                 LOG.debug("Cannot read /proc/uptime; the engine will not notice a suspension", unreadable);
             }
-            return last;
         }
 
         @Override

@@ -2,7 +2,6 @@
 package io.camelredlock.core.internal.time;
 
 import io.camelredlock.core.Ticker;
-import java.util.function.LongSupplier;
 
 /**
  * The clocks of the machine (S-L1). {@code nanoTime} stops while the machine is suspended, a lease's ttl on the nodes does
@@ -13,31 +12,17 @@ public final class SystemTicker implements Ticker {
     /** More than the resolution of the boot clock, far less than any suspension. */
     private static final long NOISE_NANOS = 25_000_000;
 
-    /** A read of the boot clock can fail, so the ticker repeats it even if the wall clock shows no suspension. */
-    private static final long REREAD_NANOS = 1_000_000_000;
-
-    private static final long MILLI = 1_000_000;
-
     private final BootClock bootClock;
-    private final LongSupplier wallClock;
     private final long originNanos;
     private final long bootOriginNanos;
 
     private volatile long aheadNanos; // the lead of the boot clock at its last change
     private volatile long suspendedNanos;
-    private volatile long readNanos; // when the boot clock was last read
-    private volatile long wallLeadMillis; // the lead of the wall clock at that time
 
     public SystemTicker(BootClock bootClock) {
-        this(bootClock, System::currentTimeMillis);
-    }
-
-    SystemTicker(BootClock bootClock, LongSupplier wallClock) {
         this.bootClock = bootClock;
-        this.wallClock = wallClock;
         this.originNanos = System.nanoTime();
         this.bootOriginNanos = bootClock.nanos();
-        this.readNanos = originNanos - REREAD_NANOS;
     }
 
     /** The clock of the JDK's executors, which leaves out suspensions. */
@@ -47,30 +32,18 @@ public final class SystemTicker implements Ticker {
 
     @Override
     public long nanos() {
-        // A suspension also moves the wall clock ahead, and that clock is far cheaper to read than the boot clock.
-        long wall = wallMillis(); // read first, so that a pause before the next read cannot pass for a suspension
         long running = System.nanoTime();
-        long wallLead = wall - Math.floorDiv(running, MILLI);
-        if (Math.abs(wallLead - wallLeadMillis) > 1 || running - readNanos >= REREAD_NANOS) {
-            addSuspension();
-            // These are written last, so that no other thread returns the time without the suspension.
-            wallLeadMillis = wallLead;
-            readNanos = running;
+        long ahead = aheadNanos(running);
+        if (hasMoved(ahead)) {
+            // A thread that paused between the two reads sees a lead too. Only a suspension shows it twice.
+            running = System.nanoTime();
+            moved(Math.min(ahead, aheadNanos(running)));
         }
         return running + suspendedNanos;
     }
 
-    private void addSuspension() {
-        long ahead = readAheadNanos();
-        if (hasMoved(ahead)) {
-            // A thread that paused between the two reads sees a lead too. Only a suspension shows it twice.
-            moved(Math.min(ahead, readAheadNanos()));
-        }
-    }
-
-    /** How far the boot clock is ahead of the other. */
-    private long readAheadNanos() {
-        long running = System.nanoTime();
+    /** How far the boot clock is ahead of the other, which has just been read. */
+    private long aheadNanos(long running) {
         return bootClock.nanos() - bootOriginNanos - (running - originNanos);
     }
 
@@ -99,6 +72,6 @@ public final class SystemTicker implements Ticker {
 
     @Override
     public long wallMillis() {
-        return wallClock.getAsLong();
+        return System.currentTimeMillis();
     }
 }

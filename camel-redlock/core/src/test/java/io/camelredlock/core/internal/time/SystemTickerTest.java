@@ -2,7 +2,6 @@
 package io.camelredlock.core.internal.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -20,8 +19,7 @@ class SystemTickerTest {
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private final AtomicLong suspended = new AtomicLong();
-    private final AtomicLong wallStep = new AtomicLong();
-    private final SystemTicker ticker = new SystemTicker(() -> System.nanoTime() + suspended.get(), this::wallMillis);
+    private final SystemTicker ticker = new SystemTicker(() -> System.nanoTime() + suspended.get());
 
     @Test
     void timeSpentSuspendedCounts() {
@@ -35,46 +33,12 @@ class SystemTickerTest {
     @Test
     void aPauseBetweenTwoReadsIsNoSuspension() {
         AtomicLong stoodStill = new AtomicLong();
-        SystemTicker late = new SystemTicker(() -> System.nanoTime() + stoodStill.getAndSet(0), this::wallMillis);
+        SystemTicker late = new SystemTicker(() -> System.nanoTime() + stoodStill.getAndSet(0));
         long before = late.nanos();
 
         stoodStill.set(Duration.ofHours(1).toNanos());
-        wallStep.set(Duration.ofHours(1).toNanos());
 
         assertThat(Duration.ofNanos(late.nanos() - before)).isLessThan(Duration.ofHours(1));
-        assertThat(stoodStill).as("the boot clock was read").hasValue(0);
-    }
-
-    @Test
-    void aSuspensionCountsAlthoughTheWallClockWasSetBackFurther() {
-        long before = ticker.nanos();
-
-        suspended.set(Duration.ofHours(1).toNanos());
-        wallStep.set(-Duration.ofHours(2).toNanos());
-
-        assertThat(Duration.ofNanos(ticker.nanos() - before)).isCloseTo(Duration.ofHours(1), PAUSE);
-    }
-
-    @Test
-    void aSuspensionThatTheWallClockHidesCountsSoon() {
-        long before = ticker.nanos();
-
-        suspended.set(Duration.ofHours(1).toNanos());
-        wallStep.set(-suspended.get());
-
-        await().atMost(Duration.ofSeconds(30)).until(() -> ticker.nanos() - before > suspended.get());
-    }
-
-    @Test
-    void aSteadyWallClockSparesTheReadsOfTheBootClock() {
-        AtomicLong reads = new AtomicLong();
-        SystemTicker steady = new SystemTicker(() -> System.nanoTime() + reads.getAndIncrement(), this::wallMillis);
-
-        for (int i = 0; i < 100_000; i++) {
-            steady.nanos();
-        }
-
-        assertThat(reads).as("only a pause of this thread causes a read").hasValueLessThan(1_000);
     }
 
     @Test
@@ -119,19 +83,17 @@ class SystemTickerTest {
 
     @Test
     void theTimeSinceBootIsTimeThatPassed() {
-        SystemTicker sure = new SystemTicker(
-                new BootClock() {
-                    @Override
-                    public long nanos() {
-                        return System.nanoTime() + suspended.get();
-                    }
+        SystemTicker sure = new SystemTicker(new BootClock() {
+            @Override
+            public long nanos() {
+                return System.nanoTime() + suspended.get();
+            }
 
-                    @Override
-                    public boolean mayStep() {
-                        return false;
-                    }
-                },
-                this::wallMillis);
+            @Override
+            public boolean mayStep() {
+                return false;
+            }
+        });
         PassedTime passed = new PassedTime(sure);
         long before = passed.notBehind();
 
@@ -165,9 +127,5 @@ class SystemTickerTest {
         Files.writeString(uptime, "garbage");
 
         assertThat(Duration.ofNanos(bootClock.nanos())).isEqualTo(Duration.ofMillis(12_340));
-    }
-
-    private long wallMillis() {
-        return Math.floorDiv(System.nanoTime() + suspended.get() + wallStep.get(), 1_000_000);
     }
 }
