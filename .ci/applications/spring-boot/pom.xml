@@ -30,7 +30,7 @@
       <dependency>
         <groupId>io.camelredlock</groupId>
         <artifactId>camel-redlock-bom</artifactId>
-        <version>0.2.0</version>
+        <version>0.3.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
