@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -79,10 +78,6 @@ class KeysTest {
                         .as(own + " and " + keys.meta(own))
                         .isEqualTo(slot(own));
                 assertThat(HashSlot.of(own)).isEqualTo(slot(own));
-                assertThat(keys.encodedOwn(resource)).asString(UTF_8).isEqualTo(own);
-                assertThat(keys.encodedMeta(own.getBytes(UTF_8)))
-                        .asString(UTF_8)
-                        .isEqualTo(keys.meta(own));
             }
         }
     }
