@@ -3,15 +3,15 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.acquire.AttemptResult;
 import io.camelredlock.core.internal.acquire.LockRegistry;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
+import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.election.Campaign;
 import io.camelredlock.core.internal.election.ElectionEvents;
 import io.camelredlock.core.internal.election.LeaderCache;
 import io.camelredlock.core.internal.election.LeadershipTerm;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.round.OptionRules;
 import io.camelredlock.core.internal.time.Alarm;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.List;

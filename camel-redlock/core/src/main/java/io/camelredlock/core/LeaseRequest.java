@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-import io.camelredlock.core.internal.round.OptionRules;
+import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
 import java.util.Arrays;

@@ -2,14 +2,14 @@
 package io.camelredlock.core;
 
 import io.camelredlock.core.internal.acquire.ReleaseNotifications;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.election.MemberTable;
+import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.time.Alarm;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import io.camelredlock.core.internal.time.Timers;
-import io.camelredlock.core.internal.time.UserCallbacks;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-import io.camelredlock.core.internal.round.MemberId;
-import io.camelredlock.core.internal.round.OptionRules;
+import io.camelredlock.core.internal.config.MemberId;
+import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
 

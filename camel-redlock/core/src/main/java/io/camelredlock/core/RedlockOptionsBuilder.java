@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-import io.camelredlock.core.internal.round.MemberId;
+import io.camelredlock.core.internal.config.MemberId;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.Losses;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
 import io.camelredlock.interleaving.Interleavings;
 import java.time.Duration;
 import java.util.ArrayList;

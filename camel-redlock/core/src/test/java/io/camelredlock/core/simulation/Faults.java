@@ -3,7 +3,7 @@ package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
@@ -60,7 +60,7 @@ final class Faults {
         clients = live;
         stretch = stretch(options);
         ttlMillis = options.ttl().toMillis();
-        windowNanos = Allowance.longestHold(options).toNanos();
+        windowNanos = Margins.longestHold(options).toNanos();
         plan();
         if (random.nextInt(8) < 5) { // some of these schedules see no hit
             servers.forEach(server -> server.whenExecuted(() -> aim(server)));

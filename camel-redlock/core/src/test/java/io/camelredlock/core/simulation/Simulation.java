@@ -5,7 +5,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
@@ -116,7 +116,7 @@ final class Simulation {
         servers.forEach(server -> server.longest(options.maxTtl()));
         extraFaults.begin(clocksStep);
         if (topology != null) {
-            failovers = new Failovers(world, topology, clients, Allowance.longestHold(options));
+            failovers = new Failovers(world, topology, clients, Margins.longestHold(options));
             failovers.begin();
         }
         int count = 2 + random.nextInt(3);

@@ -4,10 +4,10 @@ package io.camelredlock.core.internal.acquire;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.takeover.Quorum;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@
 package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -2,7 +2,7 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.internal.round.OptionRules;
+import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;

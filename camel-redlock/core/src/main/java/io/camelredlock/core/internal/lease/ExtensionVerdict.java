@@ -2,8 +2,8 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.takeover.Quorum;
 import java.util.BitSet;
 
 /**

@@ -3,11 +3,11 @@ package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.internal.concurrent.InFlight;
+import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
-import io.camelredlock.core.internal.time.InFlight;
 import io.camelredlock.core.internal.time.Timers;
-import io.camelredlock.core.internal.time.UserCallbacks;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.camelredlock.core.internal.round;
 
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.takeover.Quorum;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
+import io.camelredlock.core.internal.config.Quorum;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -6,8 +6,8 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.takeover.Quorum;
-import io.camelredlock.core.internal.time.Allowance;
+import io.camelredlock.core.internal.config.Margins;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.time.Validity;
 import java.util.BitSet;
 import java.util.OptionalLong;
@@ -25,7 +25,7 @@ public final class Mandates {
     public Mandates(Quorum quorum, RedlockOptions options, Ticker ticker) {
         this.quorum = quorum;
         this.ticker = ticker;
-        this.validity = new Validity(options.shortestMaxTtl(), Allowance.drift(options, options.shortestMaxTtl()));
+        this.validity = new Validity(options.shortestMaxTtl(), Margins.drift(options, options.shortestMaxTtl()));
     }
 
     /** Returns the deadline, or the earlier time until which a quorum of the counted votes has a mandate. */

@@ -16,8 +16,9 @@ import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.config.OptionRules;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.takeover.NodeHistories;
-import io.camelredlock.core.internal.takeover.Quorum;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -72,6 +73,18 @@ public final class NodeGroup {
 
     public Quorum quorum() {
         return quorum;
+    }
+
+    public NodeTrust trust() {
+        return trust;
+    }
+
+    public Timers timers() {
+        return timers;
+    }
+
+    public RedlockOptions options() {
+        return options;
     }
 
     /** How long one vote may take. */

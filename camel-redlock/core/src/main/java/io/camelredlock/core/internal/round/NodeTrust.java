@@ -10,13 +10,13 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.config.Margins;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.takeover.GrantTrust;
 import io.camelredlock.core.internal.takeover.Incarnations;
 import io.camelredlock.core.internal.takeover.NodeClocks;
 import io.camelredlock.core.internal.takeover.NodeHistories;
-import io.camelredlock.core.internal.takeover.Quorum;
 import io.camelredlock.core.internal.takeover.TakeoverRule;
-import io.camelredlock.core.internal.time.Allowance;
 import io.camelredlock.core.internal.time.PassedTime;
 import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
@@ -37,16 +37,16 @@ public final class NodeTrust {
 
     public NodeTrust(NodeLists lists, RedlockOptions options, Ticker ticker) {
         Quorum quorum = Quorum.of(lists);
-        long slackMillis = Allowance.fencingSlack(options).toMillis();
+        long slackMillis = Margins.fencingSlack(options).toMillis();
         this.options = options;
         this.time = new PassedTime(ticker);
         this.rule = new TakeoverRule(
-                options.takeover(), quorum, Allowance.longestHold(options).toNanos());
+                options.takeover(), quorum, Margins.longestHold(options).toNanos());
         this.clocks = new NodeClocks(quorum, slackMillis, time);
         this.histories = new NodeHistories(lists.all(), options, time, clocks);
         this.mandates = new Mandates(quorum, options, ticker);
         this.proposals = new FencingProposals(clocks, time, slackMillis);
-        this.usualValidity = new Validity(options.ttl(), Allowance.drift(options, options.ttl()));
+        this.usualValidity = new Validity(options.ttl(), Margins.drift(options, options.ttl()));
     }
 
     public TakeoverRule rule() {
@@ -72,7 +72,7 @@ public final class NodeTrust {
     }
 
     public Validity validity(Duration ttl) {
-        return ttl.equals(usualValidity.ttl()) ? usualValidity : new Validity(ttl, Allowance.drift(options, ttl));
+        return ttl.equals(usualValidity.ttl()) ? usualValidity : new Validity(ttl, Margins.drift(options, ttl));
     }
 
     /** Whether the grant proves that no other lease relies on the node. */

@@ -3,7 +3,7 @@ package io.camelredlock.core.internal.round;
 
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.takeover.Quorum;
+import io.camelredlock.core.internal.config.Quorum;
 import java.util.List;
 import java.util.stream.Collectors;
 

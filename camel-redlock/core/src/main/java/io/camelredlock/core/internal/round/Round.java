@@ -7,7 +7,7 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.time.InlineSerialExecutor;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;

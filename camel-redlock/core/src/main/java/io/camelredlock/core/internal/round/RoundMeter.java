@@ -4,7 +4,7 @@ package io.camelredlock.core.internal.round;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.takeover.Quorum;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.time.Timers;
 import java.util.BitSet;
 

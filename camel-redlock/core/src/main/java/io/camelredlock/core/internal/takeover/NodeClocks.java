@@ -2,6 +2,7 @@
 package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.ClockSample;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.time.PassedTime;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicLongArray;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Which nodes are a quorum, and whether their grants prove that no earlier holder is left. */
+/** Decides whether the grants of the nodes prove that no earlier holder is left. */
 @NullMarked
 package io.camelredlock.core.internal.takeover;
 

@@ -2,6 +2,7 @@
 package io.camelredlock.core.internal.time;
 
 import io.camelredlock.core.Scheduler;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import org.jspecify.annotations.Nullable;
 
 /** A resettable timer. It is confined to a serial executor, and runs its step there. */

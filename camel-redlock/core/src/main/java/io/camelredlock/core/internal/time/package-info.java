@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Clocks, timers and executors that run tasks one after the other. */
+/** Clocks and timers. */
 @NullMarked
 package io.camelredlock.core.internal.time;
 

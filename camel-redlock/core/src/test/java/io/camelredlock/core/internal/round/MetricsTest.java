@@ -12,7 +12,7 @@ import io.camelredlock.core.Metrics;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.takeover.Quorum;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.Ticker;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.time.PassedTime;
 import java.util.BitSet;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,7 @@ import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Mandate;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.internal.config.Quorum;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.OptionalLong;

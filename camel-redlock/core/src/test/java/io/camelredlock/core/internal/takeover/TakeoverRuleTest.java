@@ -4,6 +4,7 @@ package io.camelredlock.core.internal.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.internal.config.Quorum;
 import java.util.BitSet;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.round;
+package io.camelredlock.core.internal.config;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.time;
+package io.camelredlock.core.internal.config;
 
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
 
 /** The safety margins for clocks that run at different rates (S-L2). Stateless. */
-public final class Allowance {
+public final class Margins {
 
-    private Allowance() {}
+    private Margins() {}
 
     /** The part of this ttl that a holder does not use. Classic Redlock derives it from the ttl itself. */
     public static Duration drift(RedlockOptions options, Duration ttl) {

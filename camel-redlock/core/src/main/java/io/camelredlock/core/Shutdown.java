@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.election;
+package io.camelredlock.core;
 
-import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.internal.concurrent.Guard;
+import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.time.Guard;
-import io.camelredlock.core.internal.time.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Closes an engine: ends elections and acquisitions, releases the leases, and disconnects. Thread-safe. */
-public final class Shutdown {
+final class Shutdown {
 
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
@@ -37,7 +36,7 @@ public final class Shutdown {
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-    public Shutdown(
+    Shutdown(
             Function<LeaderElection, CompletionStage<Void>> closeElection,
             Supplier<CompletableFuture<Void>> closeRest) {
         this.closeElection = closeElection;
@@ -45,13 +44,13 @@ public final class Shutdown {
     }
 
     /** Ends the election with the engine. */
-    public LeaderElection include(LeaderElection election) {
+    LeaderElection include(LeaderElection election) {
         elections.add(election);
         return election;
     }
 
     /** Starts to close; completes when everything is released. */
-    public CompletableFuture<Void> begin() {
+    CompletableFuture<Void> begin() {
         if (begun.compareAndSet(false, true)) {
             List<CompletableFuture<?>> ends = new ArrayList<>();
             elections.forEach(election -> ends.add(closeElection.apply(election).toCompletableFuture()));
@@ -63,7 +62,7 @@ public final class Shutdown {
     }
 
     /** Waits and disconnects on this thread: the timer thread may be gone, and a node cannot be closed from its own thread. */
-    public void run(NodeGroup nodes, Runnable whenClosed) {
+    void run(NodeGroup nodes, Runnable whenClosed) {
         try {
             Duration patience =
                     Duration.ofMillis(Math.max(1_000, ROUNDS * nodes.timeout().toMillis()));

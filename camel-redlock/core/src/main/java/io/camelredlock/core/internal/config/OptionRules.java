@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.round;
+package io.camelredlock.core.internal.config;
 
 import io.camelredlock.core.RedlockOptions;
 import java.time.Duration;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.time;
+package io.camelredlock.core.internal.listener;
 
+import io.camelredlock.core.internal.concurrent.Guard;
+import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

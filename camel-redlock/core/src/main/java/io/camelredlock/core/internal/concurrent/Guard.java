@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.time;
+package io.camelredlock.core.internal.concurrent;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

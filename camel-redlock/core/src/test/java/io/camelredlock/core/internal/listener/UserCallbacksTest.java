@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.time;
+package io.camelredlock.core.internal.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

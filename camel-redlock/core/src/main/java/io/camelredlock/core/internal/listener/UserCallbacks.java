@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.time;
+package io.camelredlock.core.internal.listener;
 
+import io.camelredlock.core.internal.concurrent.Waiting;
+import io.camelredlock.core.internal.time.Timers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
