@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.connection;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The address of a server.
@@ -12,14 +14,20 @@ import java.util.regex.Pattern;
  * @param host name or address, in lower case, without brackets
  * @param port 1 to 65535
  * @param tls whether the server expects TLS
+ * @param certifiedNames the names for which the server may present a certificate, the host first. Equality ignores them
  */
-public record NodeAddress(String host, int port, boolean tls) {
+public record NodeAddress(String host, int port, boolean tls, List<String> certifiedNames) {
 
     private static final Pattern FORM =
             Pattern.compile("(?:(rediss?)://)?(\\[[0-9a-f:.%]+]|[^\\[\\]:/?#\\s]+)(?::(\\d{1,5}))?/?");
 
     /** Applies to a URI without a port. */
     private static final String DEFAULT_PORT = "6379";
+
+    /** An address whose certificate must match its host. */
+    public NodeAddress(String host, int port, boolean tls) {
+        this(host, port, tls, List.of(host));
+    }
 
     /**
      * Reads {@code host:port}, {@code redis://host:port} or {@code rediss://host:port}; in a URI the port may be left out, and is
@@ -55,6 +63,29 @@ public record NodeAddress(String host, int port, boolean tls) {
             return "; write an IPv6 address in brackets, as in [::1]:6379";
         }
         return address.matches("[^:/]+") ? "; the port is missing" : "; a database is an option of its own";
+    }
+
+    /**
+     * This address as the Sentinels or cluster nodes at the configured addresses announced it. Services often announce IP addresses
+     * although their certificate has only the name that the user configured, so TLS accepts those names too.
+     */
+    public NodeAddress announcedVia(List<NodeAddress> configured) {
+        if (configured.contains(this)) {
+            return new NodeAddress(host, port, tls);
+        }
+        Stream<String> names =
+                Stream.concat(Stream.of(host), configured.stream().map(NodeAddress::host));
+        return new NodeAddress(host, port, tls, names.distinct().toList());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeAddress that && host.equals(that.host) && port == that.port && tls == that.tls;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(host, port, tls);
     }
 
     /** The normal form, which {@link #parse} reads back. */
