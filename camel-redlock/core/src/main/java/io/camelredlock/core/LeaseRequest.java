@@ -26,13 +26,10 @@ public record LeaseRequest(
         Duration maxHold) {
 
     /** Stands for "no limit". Longer durations are cut to this one. */
-    public static final Duration FOREVER = Duration.ofDays(36_500);
+    public static final Duration FOREVER = Validity.FOREVER;
 
     public LeaseRequest {
-        // Every setter copies the request, and most requests have one resource.
-        resources = resources.size() == 1
-                ? List.copyOf(resources)
-                : resources.stream().sorted().distinct().toList();
+        resources = resources.stream().sorted().distinct().toList();
         if (resources.isEmpty()) {
             throw new IllegalArgumentException("resources must name at least one resource");
         }
@@ -45,9 +42,7 @@ public record LeaseRequest(
     }
 
     static LeaseRequest of(RedlockOptions options, String... names) {
-        Resource[] locks = new Resource[names.length];
-        Arrays.setAll(locks, i -> Resource.lock(names[i]));
-        return of(options, List.of(locks));
+        return of(options, Arrays.stream(names).map(Resource::lock).toList());
     }
 
     static LeaseRequest of(RedlockOptions options, List<Resource> resources) {

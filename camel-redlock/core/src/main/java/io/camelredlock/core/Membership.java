@@ -58,9 +58,13 @@ public final class Membership {
             RedlockOptions options,
             UserCallbacks callbacks,
             ReleaseNotifications notifications) {
+        this(nodes, callbacks, notifications);
+    }
+
+    Membership(NodeGroup nodes, UserCallbacks callbacks, ReleaseNotifications notifications) {
         this.nodes = nodes;
-        this.timers = timers;
-        this.options = options;
+        this.timers = nodes.timers();
+        this.options = nodes.options();
         this.callbacks = callbacks;
         this.nextRefresh = new Alarm(timers, serial);
         this.earlyRefresh = new Alarm(timers, serial);

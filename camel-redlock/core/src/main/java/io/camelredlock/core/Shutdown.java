@@ -27,7 +27,6 @@ final class Shutdown {
     private static final int ROUNDS = 4;
 
     private final Supplier<CompletableFuture<Void>> closeRest;
-    private final Function<LeaderElection, CompletionStage<Void>> closeElection;
 
     /** Weak, because the timers and attempts of a running election keep it alive. */
     private final Set<LeaderElection> elections =
@@ -39,7 +38,11 @@ final class Shutdown {
     Shutdown(
             Function<LeaderElection, CompletionStage<Void>> closeElection,
             Supplier<CompletableFuture<Void>> closeRest) {
-        this.closeElection = closeElection;
+        this(closeRest);
+    }
+
+    /** {@code closeRest} runs after the elections have begun to close. */
+    Shutdown(Supplier<CompletableFuture<Void>> closeRest) {
         this.closeRest = closeRest;
     }
 
@@ -53,7 +56,7 @@ final class Shutdown {
     CompletableFuture<Void> begin() {
         if (begun.compareAndSet(false, true)) {
             List<CompletableFuture<?>> ends = new ArrayList<>();
-            elections.forEach(election -> ends.add(closeElection.apply(election).toCompletableFuture()));
+            elections.forEach(election -> ends.add(election.close().toCompletableFuture()));
             ends.add(closeRest.get());
             CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, unreachable) -> released.complete(null));
@@ -64,9 +67,9 @@ final class Shutdown {
     /** Waits and disconnects on this thread: the timer thread may be gone, and a node cannot be closed from its own thread. */
     void run(NodeGroup nodes, Runnable whenClosed) {
         try {
-            Duration patience =
+            Duration longest =
                     Duration.ofMillis(Math.max(1_000, ROUNDS * nodes.timeout().toMillis()));
-            if (!Waiting.atMost(patience, begin())) {
+            if (!Waiting.atMost(longest, begin())) {
                 LOG.warn("The engine could not release every lease before it closed; the keys will expire."
                         + " Check that the nodes answer, and close the engine before its scheduler.");
             }

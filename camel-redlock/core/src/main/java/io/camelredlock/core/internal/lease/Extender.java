@@ -2,11 +2,8 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.round.NodeTrust;
-import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -35,22 +32,20 @@ final class Extender {
     }
 
     private final NodeGroup nodes;
-    private final NodeTrust trust;
     private final LeaseState lease;
     private final LeaseCopies copies;
     private final ExtensionSchedule schedule;
     private final Healer healer;
-    private final Queue<Queued> queue = new ArrayDeque<>(1);
+    private final Queue<Queued> queue = new ArrayDeque<>();
     private boolean busy;
     private boolean hasExtended;
 
-    Extender(NodeGroup nodes, NodeTrust trust, Timers timers, RedlockOptions options, LeaseState lease) {
+    Extender(NodeGroup nodes, LeaseState lease) {
         this.nodes = nodes;
-        this.trust = trust;
         this.lease = lease;
         this.copies = lease.copies();
-        this.schedule = new ExtensionSchedule(timers, options, lease);
-        this.healer = new Healer(nodes, trust, timers, lease, this::extendNow);
+        this.schedule = new ExtensionSchedule(nodes.timers(), nodes.options(), lease);
+        this.healer = new Healer(nodes, lease, this::extendNow);
     }
 
     /** Follows the request from now on. */
@@ -133,12 +128,8 @@ final class Extender {
     }
 
     private void enqueue(Queued round) {
-        if (busy || !queue.isEmpty()) {
-            queue.add(round);
-            proceed();
-        } else {
-            beginOrFail(round); // A store into the long-lived queue would keep the garbage collector busy.
-        }
+        queue.add(round);
+        proceed();
     }
 
     private void proceed() {
@@ -164,7 +155,7 @@ final class Extender {
         hasExtended = true;
         schedule.cancel();
         Duration ttl = round.ttl() == null ? schedule.ttl() : round.ttl();
-        new ExtensionRound(nodes, trust, lease, result -> finish(round, result), this::repair).begin(round.verb(), ttl);
+        new ExtensionRound(nodes, lease, result -> finish(round, result), this::repair).begin(round.verb(), ttl);
         busy = true; // set last, because only a round that has started is sure to end
     }
 

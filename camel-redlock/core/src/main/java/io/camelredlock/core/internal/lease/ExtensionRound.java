@@ -54,9 +54,9 @@ final class ExtensionRound implements Round.Course {
     private @Nullable List<Long> floors; // null in a round that mints
 
     /** {@code repair} runs when all votes of a successful round have arrived or timed out. */
-    ExtensionRound(NodeGroup nodes, NodeTrust trust, LeaseState lease, Consumer<Result> whenDecided, Runnable repair) {
+    ExtensionRound(NodeGroup nodes, LeaseState lease, Consumer<Result> whenDecided, Runnable repair) {
         this.nodes = nodes;
-        this.trust = trust;
+        this.trust = nodes.trust();
         this.lease = lease;
         this.copies = lease.copies();
         this.whenDecided = whenDecided;

@@ -6,10 +6,8 @@ import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class Healer {
 
     private final NodeGroup nodes;
-    private final NodeTrust trust;
-    private final Timers timers;
     private final LeaseState lease;
     private final LeaseCopies copies;
     private final Runnable confirm;
@@ -33,10 +29,8 @@ final class Healer {
     private long nextNanos;
 
     /** {@code confirm} starts the round that makes provisional nodes full. */
-    Healer(NodeGroup nodes, NodeTrust trust, Timers timers, LeaseState lease, Runnable confirm) {
+    Healer(NodeGroup nodes, LeaseState lease, Runnable confirm) {
         this.nodes = nodes;
-        this.trust = trust;
-        this.timers = timers;
         this.lease = lease;
         this.copies = lease.copies();
         this.confirm = confirm;
@@ -44,10 +38,13 @@ final class Healer {
 
     /** Heals after a successful extension, at most once per node timeout. Returns whether a heal is running. */
     boolean heal() {
-        if (busy || copies.isWhole() || lease.hasEnded() || (healedBefore && nextNanos - timers.now() > 0)) {
+        if (busy
+                || copies.isWhole()
+                || lease.hasEnded()
+                || (healedBefore && nextNanos - nodes.timers().now() > 0)) {
             return busy;
         }
-        nextNanos = timers.now() + nodes.timeout().toNanos();
+        nextNanos = nodes.timers().now() + nodes.timeout().toNanos();
         healedBefore = true;
         HealRound heal = new HealRound();
         new Round(nodes, lease.serial(), heal).ask(heal::command);
@@ -104,7 +101,7 @@ final class Healer {
         private void joined(Vote grant, int node) {
             Token token = tokens.get(node);
             if (token != null && lease.isValid()) {
-                copies.joined(node, token, trust.incarnation(grant), false);
+                copies.joined(node, token, nodes.trust().incarnation(grant), false);
             }
         }
     }

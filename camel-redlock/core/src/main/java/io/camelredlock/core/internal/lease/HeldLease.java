@@ -6,7 +6,6 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseListener;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.RedlockException;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
@@ -18,8 +17,6 @@ import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.FencingAgreement;
 import io.camelredlock.core.internal.round.FencingRound;
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.round.NodeTrust;
-import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -35,24 +32,20 @@ public final class HeldLease implements Lease {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeldLease.class);
 
-    /** What all leases of an engine share. The engine waits for the running {@code releases} when it closes. */
-    record Shared(NodeGroup nodes, NodeTrust trust, UserCallbacks callbacks, InFlight releases) {}
-
     private final NodeGroup nodes;
-    private final NodeTrust trust;
     private final UserCallbacks callbacks;
     private final InlineSerialExecutor serial = new InlineSerialExecutor(this::recover);
     private final LeaseState state;
     private final Extender extender;
     private final Releaser releaser;
 
-    HeldLease(Shared shared, Timers timers, RedlockOptions options, LeaseState.Grant grant) {
-        this.nodes = shared.nodes();
-        this.trust = shared.trust();
-        this.callbacks = shared.callbacks();
-        this.state = new LeaseState(timers, serial, grant);
-        this.extender = new Extender(nodes, trust, timers, options, state);
-        this.releaser = new Releaser(nodes, state, shared.releases());
+    /** The engine waits for the running {@code releases} when it closes. */
+    HeldLease(NodeGroup nodes, UserCallbacks callbacks, InFlight releases, LeaseState.Grant grant) {
+        this.nodes = nodes;
+        this.callbacks = callbacks;
+        this.state = new LeaseState(nodes.timers(), serial, grant);
+        this.extender = new Extender(nodes, state);
+        this.releaser = new Releaser(nodes, state, releases);
         state.onEnd(this::ended);
     }
 
@@ -62,7 +55,7 @@ public final class HeldLease implements Lease {
 
     /** Starts to hold with these fencing tokens. */
     public void start(List<Long> fences) {
-        trust.sawFences(fences);
+        nodes.trust().sawFences(fences);
         state.fences(fences);
         serial.run(extender::start);
         serial.run(state::watchDeadline);
@@ -80,7 +73,7 @@ public final class HeldLease implements Lease {
     }
 
     private CompletableFuture<Optional<List<Long>>> raise(ExtensionRound.Result minted) {
-        BitSet counted = trust.withRightClocks(minted.agreed());
+        BitSet counted = nodes.trust().withRightClocks(minted.agreed());
         FencingAgreement fence = FencingAgreement.of(minted.votes(), counted);
         return FencingRound.run(
                 nodes,
@@ -187,11 +180,10 @@ public final class HeldLease implements Lease {
     }
 
     private CompletableFuture<Verification> verification() {
-        return serial.compose(() -> new VerificationRound(nodes, trust, state).run())
-                .exceptionally(failure -> {
-                    LOG.error("Verification of {} failed", resources(), failure);
-                    return new Verification(Verification.Verdict.UNKNOWN, List.of());
-                });
+        return serial.compose(() -> new VerificationRound(nodes, state).run()).exceptionally(failure -> {
+            LOG.error("Verification of {} failed", resources(), failure);
+            return new Verification(Verification.Verdict.UNKNOWN, List.of());
+        });
     }
 
     @Override
@@ -262,7 +254,7 @@ public final class HeldLease implements Lease {
 
     private void ended(Loss loss) {
         serial.run(extender::stop);
-        if (Losses.isTrouble(loss)) {
+        if (Losses.isUnexpected(loss)) {
             nodes.metrics().lost(loss.reason());
             LOG.warn("Lease on {} lost: {}", state.request().resources(), loss);
         }

@@ -18,21 +18,24 @@ import org.jspecify.annotations.Nullable;
 /** Creates the leases of an engine and keeps track of those that are held. Thread-safe. */
 public final class Leases {
 
-    private final HeldLease.Shared shared;
-    private final Timers timers;
-    private final RedlockOptions options;
+    private final NodeGroup nodes;
+    private final UserCallbacks callbacks;
+    private final InFlight releases = new InFlight();
     private final Set<HeldLease> held = Collections.synchronizedSet(new LinkedHashSet<>()); // ordered for replays
     private volatile @Nullable Loss suspension;
 
     public Leases(NodeGroup nodes, NodeTrust trust, Timers timers, UserCallbacks callbacks, RedlockOptions options) {
-        this.shared = new HeldLease.Shared(nodes, trust, callbacks, new InFlight());
-        this.timers = timers;
-        this.options = options;
+        this(nodes, callbacks);
+    }
+
+    public Leases(NodeGroup nodes, UserCallbacks callbacks) {
+        this.nodes = nodes;
+        this.callbacks = callbacks;
     }
 
     /** Creates a lease that is not held yet. */
     public HeldLease create(LeaseState.Grant grant) {
-        return new HeldLease(shared, timers, options, grant);
+        return new HeldLease(nodes, callbacks, releases, grant);
     }
 
     /** Starts to hold the lease with these fencing tokens. */
@@ -76,6 +79,6 @@ public final class Leases {
             lease.state().end(Losses.CLOSED);
             lease.giveBack();
         });
-        return shared.releases().idle();
+        return releases.idle();
     }
 }

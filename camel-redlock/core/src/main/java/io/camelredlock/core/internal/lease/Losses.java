@@ -41,7 +41,7 @@ public final class Losses {
     }
 
     /** Whether the loss deserves a warning. */
-    public static boolean isTrouble(Loss loss) {
+    public static boolean isUnexpected(Loss loss) {
         return !isVoluntary(loss) && loss.reason() != Loss.Reason.CLOSED;
     }
 }

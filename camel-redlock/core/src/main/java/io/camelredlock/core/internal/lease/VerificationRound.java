@@ -22,9 +22,9 @@ final class VerificationRound implements Round.Course {
     private final LeaseState lease;
     private final ExtensionVerdict counting;
 
-    VerificationRound(NodeGroup nodes, NodeTrust trust, LeaseState lease) {
+    VerificationRound(NodeGroup nodes, LeaseState lease) {
         this.nodes = nodes;
-        this.trust = trust;
+        this.trust = nodes.trust();
         this.lease = lease;
         this.counting = new ExtensionVerdict(lease.copies().full(), nodes.quorum());
     }

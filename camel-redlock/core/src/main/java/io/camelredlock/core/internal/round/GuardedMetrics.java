@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Shields the engine from exceptions of the user's metrics, and logs the first. */
-public final class GuardedMetrics implements Metrics {
+final class GuardedMetrics implements Metrics {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedMetrics.class);
 

@@ -56,7 +56,8 @@ public final class Mandates {
                 ? grant
                 : Votes.vote(
                         grant.node(),
-                        Answer.failed("agreed, but no majority of its witnesses has named it master within maxTtl"));
+                        Answer.failed(
+                                "agreed, but no majority of the Sentinels or cluster nodes has named it master within maxTtl"));
     }
 
     private long shortBy(long deadline, Vote vote) {

@@ -12,7 +12,6 @@ import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,6 +132,7 @@ public final class NodeGroup {
     }
 
     /** Records what a node showed of its data and clock. */
+    @SuppressWarnings("ReferenceEquality") // Equal evidence from two script calls is two observations.
     public void observe(int node, Evidence evidence) {
         // A release shows nothing, and the answers of one script call share their evidence.
         if (evidence != Evidence.NONE && evidence != observed[node]) {
@@ -158,15 +157,5 @@ public final class NodeGroup {
 
     Vote vote(int node, Verb verb, Answer answer) {
         return trust.checked(verb, Votes.vote(name(node), answer));
-    }
-
-    Scheduler.Timer startTimeout(Duration timeout, Runnable task) {
-        return timers.after(timeout.toNanos(), task);
-    }
-
-    /** Starts to measure a round; null without metrics, so that they cost nothing then. */
-    @Nullable
-    RoundMeter startMeter() {
-        return metrics == Metrics.NONE ? null : new RoundMeter(metrics, timers, quorum);
     }
 }

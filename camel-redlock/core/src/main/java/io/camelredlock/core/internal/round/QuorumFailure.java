@@ -19,7 +19,7 @@ public final class QuorumFailure {
     /** Appends a note that explains the votes. */
     public static QuorumUnreachableException of(String what, Quorum quorum, List<Vote> votes, String note) {
         String answers = votes.stream().map(Vote::toString).collect(Collectors.joining("; "));
-        String others = votes.size() < quorum.nodes() ? "; no other could have changed it" : "";
+        String others = votes.size() < quorum.nodes() ? "; the remaining nodes could not have formed a quorum" : "";
         return new QuorumUnreachableException(what + ": needs " + quorum + "; " + answers + others + note, votes);
     }
 }

@@ -61,7 +61,8 @@ public final class Round {
     private boolean sending = true;
     private boolean decided;
     private boolean settled;
-    private @Nullable RoundMeter meter;
+    private @Nullable Verb verb;
+    private long startNanos;
     private Scheduler.@Nullable Timer timer;
 
     public Round(NodeGroup nodes, InlineSerialExecutor serial, Course course) {
@@ -140,16 +141,17 @@ public final class Round {
     }
 
     private void send(Duration timeout, IntFunction<@Nullable Command> commands) {
-        meter = nodes.startMeter();
+        startNanos = nodes.timers().nowNotAhead();
         BitSet asked = new BitSet();
         for (int node = 0; node < calls.length; node++) {
             Command command = commands.apply(node);
             if (command != null) {
                 asked.set(node);
+                verb = command.verb();
                 int voter = node;
                 calls[node] = new Call(command, course.isRenewal(node), answer -> {
                     nodes.observe(voter, answer.evidence());
-                    run(() -> answered(voter, command.verb(), answer));
+                    run(() -> answered(voter, command, answer));
                 });
             }
         }
@@ -157,7 +159,7 @@ public final class Round {
         for (int node = 0; node < calls.length; node++) {
             submit(node);
         }
-        timer = nodes.startTimeout(timeout, () -> run(() -> timeOut(timeout)));
+        timer = nodes.timers().after(timeout.toNanos(), () -> run(() -> timeOut(timeout)));
         sending = false;
     }
 
@@ -174,8 +176,8 @@ public final class Round {
         }
     }
 
-    private void answered(int node, Verb verb, Answer answer) {
-        Vote vote = course.judged(node, nodes.vote(node, verb, answer));
+    private void answered(int node, Command command, Answer answer) {
+        Vote vote = course.judged(node, nodes.vote(node, command.verb(), answer));
         if (votes.of(node) != null) {
             course.late(node, vote);
         } else {
@@ -199,9 +201,7 @@ public final class Round {
         if (decided) {
             course.late(node, vote);
         }
-        if (meter != null) {
-            meter.voted(vote);
-        }
+        nodes.metrics().vote(vote.node(), vote.kind(), elapsedNanos());
     }
 
     private void progress() {
@@ -222,14 +222,13 @@ public final class Round {
     }
 
     private void measure() {
-        if (meter != null) {
-            for (Call call : calls) { // all calls of a round have the same verb
-                if (call != null) {
-                    meter.decided(call.command().verb(), votes);
-                    return;
-                }
-            }
+        if (verb != null) {
+            nodes.metrics().round(verb, votes.result(nodes.quorum()), elapsedNanos());
         }
+    }
+
+    private long elapsedNanos() {
+        return Math.max(0, nodes.timers().nowNotAhead() - startNanos);
     }
 
     private void cancelTimer() {

@@ -2,7 +2,9 @@
 package io.camelredlock.core.internal.round;
 
 import io.camelredlock.core.Answer;
+import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.config.Quorum;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -122,6 +124,17 @@ public final class Votes {
             }
         }
         return null;
+    }
+
+    /** The result of the round, for the metrics. */
+    Metrics.Result result(Quorum quorum) {
+        if (quorum.isReachedBy(granted())) {
+            return Metrics.Result.GRANTED;
+        }
+        BitSet all = new BitSet();
+        all.set(0, quorum.nodes());
+        BitSet silent = nodes(Vote.Kind.FAILED, Vote.Kind.UNANSWERED, Vote.Kind.INELIGIBLE);
+        return quorum.isReachedWithout(silent, all) ? Metrics.Result.REFUSED : Metrics.Result.NO_QUORUM;
     }
 
     /** The votes that have arrived, in node order. */

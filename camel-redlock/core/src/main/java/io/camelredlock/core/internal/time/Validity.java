@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.time;
 
-import io.camelredlock.core.LeaseRequest;
 import java.time.Duration;
 
 /**
- * How long a lease is valid: its ttl from the start of the round, minus the drift allowance (S-L2). Instants are
+ * How long a lease is valid: its ttl from the start of the round, minus the drift margin (S-L2). Instants are
  * nanoseconds of the monotonic clock, which may overflow, so they are compared by difference.
  *
  * @param ttl how long the nodes keep the keys
- * @param drift the allowance for clocks that run at different rates
+ * @param drift the margin for clocks that run at different rates
  */
 public record Validity(Duration ttl, Duration drift) {
+
+    /** Stands for no limit. */
+    public static final Duration FOREVER = Duration.ofDays(36_500);
 
     private static final Duration EXPIRY_RESOLUTION = Duration.ofMillis(2);
 
@@ -29,11 +31,10 @@ public record Validity(Duration ttl, Duration drift) {
 
     /** Caps the duration at a hundred years, so that sums of nanoseconds do not overflow. */
     public static Duration finite(Duration value) {
-        Duration longest = LeaseRequest.FOREVER;
         if (value.isNegative()) {
-            return value.compareTo(longest.negated()) < 0 ? longest.negated() : value;
+            return value.compareTo(FOREVER.negated()) < 0 ? FOREVER.negated() : value;
         }
-        return value.compareTo(longest) > 0 ? longest : value;
+        return value.compareTo(FOREVER) > 0 ? FOREVER : value;
     }
 
     /** The deadline that a round with this start gives its lease. */

@@ -142,7 +142,7 @@ class MetricsTest {
             votes = vote(votes, node, letters.charAt(node));
         }
 
-        assertThat(RoundMeter.result(votes, Quorum.of(3))).isEqualTo(result);
+        assertThat(votes.result(Quorum.of(3))).isEqualTo(result);
     }
 
     private static Votes vote(Votes votes, int node, char letter) {
