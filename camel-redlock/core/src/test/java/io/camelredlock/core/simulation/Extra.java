@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation;
 
-import io.camelredlock.core.model.ModelGroup;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Optional features of a {@link Simulation}. Each is drawn for one schedule in eight, from a separate random source so that
  * the other faults stay as frequent.
  */
-enum Extra {
+public enum Extra {
     /** Two, four or six nodes. */
     EVEN_NODES,
     /** Two locks, which processes want one by one or both in one lease. */
@@ -40,27 +40,32 @@ enum Extra {
     /** Each node is one address that follows its master. */
     ADDRESS,
     /** Each hand-over string reaches all processes at the same moment. */
-    RIVAL_ADOPTERS;
+    RIVAL_ADOPTERS,
+    /** Two faults hit the same nodes while one process cannot reach them. The ttls lie between 5 and 20 s. */
+    DOUBLE_FAULTS,
+    /** The round trips of some processes take up to four fifths of {@code nodeTimeout}. */
+    SLOW_REPLIES,
+    /** The lock gets a new name every two seconds, and in the first half the nodes keep their data and clocks. */
+    NEW_NAMES;
 
     private static final int ONE_IN = 8;
 
     /** Draws the extras for this seed. */
-    static Set<Extra> draw(long seed, Set<Extra> from) {
+    static Set<Extra> draw(long seed) {
         SplittableRandom random = new SplittableRandom(31 * seed);
         Set<Extra> drawn = EnumSet.noneOf(Extra.class);
         for (Extra extra : values()) {
-            if (random.nextInt(ONE_IN) == 0 && from.contains(extra)) {
+            if (random.nextInt(ONE_IN) == 0) {
                 drawn.add(extra);
             }
         }
         return drawn;
     }
 
-    /** The first topology among the extras, or null for independent servers. */
-    static ModelGroup.@Nullable Kind topology(Set<Extra> extras) {
-        return Stream.of(ModelGroup.Kind.values())
-                .filter(kind -> extras.contains(valueOf(kind.name())))
-                .findFirst()
-                .orElse(null);
+    /** Reads names that are separated by commas. */
+    static Set<Extra> parse(String names) {
+        return Stream.of(names.toUpperCase(Locale.ROOT).split(","))
+                .map(Extra::valueOf)
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Extra.class)));
     }
 }

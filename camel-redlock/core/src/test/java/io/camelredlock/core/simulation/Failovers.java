@@ -50,14 +50,8 @@ final class Failovers {
         }
     }
 
-    void route(SimulatedClient client) {
-        for (int node = 0; node < groups.size(); node++) {
-            groups.get(node)
-                    .route(
-                            client.links().get(node),
-                            client.clock(),
-                            client.redlock().options());
-        }
+    List<ModelGroup> groups() {
+        return groups;
     }
 
     /** Ends all faults. Replaced masters stay writable. */

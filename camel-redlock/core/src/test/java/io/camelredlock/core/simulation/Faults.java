@@ -3,15 +3,12 @@ package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -35,23 +32,26 @@ final class Faults {
     private final VirtualTime time;
     private final List<ModelServer> servers;
     private final Figures figures;
-    private final Map<ModelServer, Long> lastStep = new HashMap<>();
+    private final SimulatedClient.World world;
+    private final ClockSteps steps;
 
     private Consumer<SimulatedClient> crash = client -> {};
     private List<SimulatedClient> clients = List.of();
     private int stretch;
     private long ttlMillis;
-    private long windowNanos;
-    private long quietUntil;
+    private long calmNanos;
+    private int rarity;
     private boolean hitting;
     private boolean over;
 
-    Faults(Scope scope, SplittableRandom random, VirtualTime time, List<ModelServer> servers, Figures figures) {
+    Faults(Scope scope, SimulatedClient.World world, ClockSteps steps) {
         this.scope = scope;
-        this.random = random;
-        this.time = time;
-        this.servers = servers;
-        this.figures = figures;
+        this.world = world;
+        this.steps = steps;
+        this.random = world.random();
+        this.time = world.time();
+        this.servers = world.servers();
+        this.figures = world.figures();
     }
 
     /** {@code ending} kills a process. */
@@ -60,7 +60,9 @@ final class Faults {
         clients = live;
         stretch = stretch(options);
         ttlMillis = options.ttl().toMillis();
-        windowNanos = Margins.longestHold(options).toNanos();
+        calmNanos = world.extras().contains(Extra.NEW_NAMES) ? stretch * Simulation.LENGTH.toNanos() / 2 : 0;
+        // A double fault needs a holder, and frequent faults would leave none.
+        rarity = world.extras().contains(Extra.DOUBLE_FAULTS) ? 8 : 1;
         plan();
         if (random.nextInt(8) < 5) { // some of these schedules see no hit
             servers.forEach(server -> server.whenExecuted(() -> aim(server)));
@@ -72,13 +74,8 @@ final class Faults {
         return options.mixedTtl() ? 7 : 1;
     }
 
-    /** The time until a process may start. One that starts right after a clock step cannot detect it (S-T4). */
-    long quietNanos() {
-        return quietUntil - time.nanos();
-    }
-
     private void plan() {
-        time.schedule(this::any, stretch * between(20, 600));
+        time.schedule(this::any, rarity * stretch * between(20, 600));
     }
 
     /** Ends all faults. */
@@ -91,7 +88,7 @@ final class Faults {
             return;
         }
         ModelServer server = servers.get(random.nextInt(servers.size()));
-        if (scope.forget() && random.nextInt(5) == 0) {
+        if (mayLoseData() && random.nextInt(5) == 0) {
             data(server);
         } else {
             network(server);
@@ -101,7 +98,7 @@ final class Faults {
 
     /** A fault may undo a command on one node before the others have executed it. */
     private void aim(ModelServer server) {
-        if (random.nextInt(100) == 0) {
+        if (random.nextInt(100 * rarity * rarity) == 0) {
             time.schedule(() -> hit(server), random.nextInt(SOON_MILLIS) * MILLI);
         }
     }
@@ -114,11 +111,15 @@ final class Faults {
             hitting = true;
             figures.count(Figure.HIT_SCHEDULES);
         }
-        if (scope.forget()) {
+        if (mayLoseData()) {
             data(server);
         } else {
             network(server);
         }
+    }
+
+    private boolean mayLoseData() {
+        return scope.forget() && time.nanos() >= calmNanos;
     }
 
     private void network(ModelServer server) {
@@ -141,9 +142,9 @@ final class Faults {
     }
 
     /** Damages the server's data or steps its clock. */
-    private void data(ModelServer server) {
+    void data(ModelServer server) {
         if (scope.step() && random.nextInt(3) == 0) {
-            step(server);
+            steps.any(server);
             return;
         }
         if (random.nextInt(8) == 0) {
@@ -158,8 +159,8 @@ final class Faults {
             case NODE_REWOUND -> restart(server, server::rewind);
             case NODE_FLUSHED -> server.flush();
             case NODE_DATA_REPLACED -> server.replaceData();
-            case KEY_DELETED -> server.delete(LockUser.LOCK);
-            default -> server.deleteAll(LockUser.LOCK);
+            case KEY_DELETED -> server.delete(world.lock());
+            default -> server.deleteAll(world.lock());
         }
     }
 
@@ -173,29 +174,6 @@ final class Faults {
     private void restart(ModelServer server, Runnable change) {
         change.run();
         everywhere(server, each -> each.down(true), each -> each.down(false), between(1, 200));
-    }
-
-    /**
-     * In guarded mode a clock steps only where S-T4 can detect it: all processes have sampled it, none starts within {@code
-     * maxTtl}, and it does not step back before the next sample.
-     */
-    private void step(ModelServer server) {
-        if (scope.takeover() == Takeover.GUARDED) {
-            boolean isUnseen = time.nanos() - lastStep.getOrDefault(server, -windowNanos) < windowNanos * 6 / 10;
-            if (isUnseen || !server.links().stream().allMatch(ModelNode::knowsClock)) {
-                return;
-            }
-            lastStep.put(server, time.nanos());
-            quietUntil = time.nanos() + windowNanos;
-        }
-        long millis =
-                switch (random.nextInt(3)) {
-                    case 0 -> Duration.ofHours(1).toMillis();
-                    case 1 -> random.nextLong(2 * ttlMillis);
-                    default -> random.nextLong(20L * stretch);
-                };
-        server.stepClock(Duration.ofMillis(random.nextBoolean() ? millis : -millis));
-        figures.count(Figure.CLOCK_STEPPED);
     }
 
     private void everywhere(ModelServer server, Consumer<ModelNode> begin, Consumer<ModelNode> end, long until) {

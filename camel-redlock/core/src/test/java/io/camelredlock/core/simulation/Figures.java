@@ -2,6 +2,7 @@
 package io.camelredlock.core.simulation;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -10,6 +11,7 @@ public final class Figures {
 
     /** The kinds of event. */
     public enum Figure {
+        SCHEDULES,
         TERMS,
         HEALS,
         WAITS,
@@ -20,6 +22,8 @@ public final class Figures {
         REFUSED_ADOPTIONS,
         /** Schedules in which nodes were hit right after they had handled a command. */
         HIT_SCHEDULES,
+        /** Acquisitions in {@code guarded} for which any wait would have been a violation. */
+        GRANTS_WITHOUT_CAUSE_TO_WAIT,
         NODE_FROZEN,
         NODE_CUT_OFF,
         CONNECTION_CUT,
@@ -28,6 +32,7 @@ public final class Figures {
         PROCESS_PAUSED,
         PROCESS_CRASHED,
         CONNECTIONS_REPLACED,
+        PROCESS_FAR_AWAY,
         NODE_CLOCK_WRONG,
         COUNTER_GARBLED,
         NO_THREADS,
@@ -46,7 +51,10 @@ public final class Figures {
         NODE_DATA_REPLACED,
         KEY_DELETED,
         KEY_AND_META_DELETED,
-        CLOCK_STEPPED;
+        CLOCK_STEPPED,
+        CLOCK_STEPPED_BY_DAYS,
+        CLOCK_STEP_UNDONE,
+        DOUBLE_FAULT;
 
         boolean isFault() {
             return compareTo(NODE_FROZEN) >= 0;
@@ -76,6 +84,16 @@ public final class Figures {
         return counts[figure.ordinal()];
     }
 
+    /** Whether a node has lost data, was replaced or has stepped its clock. */
+    boolean hasDisturbedNodes() {
+        for (int i = Figure.NODE_RESTARTED_EMPTY.ordinal(); i < counts.length; i++) {
+            if (counts[i] > 0) {
+                return true;
+            }
+        }
+        return of(Figure.FAILED_OVER) + of(Figure.ADDRESS_MOVED) + of(Figure.SLOT_MIGRATED) > 0;
+    }
+
     /** The total of all faults. */
     public long faults() {
         return Arrays.stream(Figure.values())
@@ -84,19 +102,15 @@ public final class Figures {
                 .sum();
     }
 
-    /** The faults by kind. */
-    public String kinds() {
-        return Arrays.stream(Figure.values())
-                .filter(Figure::isFault)
-                .map(fault -> fault.name().toLowerCase(Locale.ROOT) + "=" + of(fault))
-                .collect(Collectors.joining(" "));
+    /** The kinds of event that occurred. */
+    public List<Figure> occurred() {
+        return Arrays.stream(Figure.values()).filter(figure -> of(figure) > 0).toList();
     }
 
     @Override
     public String toString() {
-        return "faults=" + faults() + " terms=" + of(Figure.TERMS) + " heals=" + of(Figure.HEALS) + " waits="
-                + of(Figure.WAITS) + " secondRounds=" + of(Figure.SECOND_ROUNDS) + " lateGrants="
-                + of(Figure.LATE_GRANTS) + " adoptions=" + of(Figure.ADOPTIONS) + " refusedAdoptions="
-                + of(Figure.REFUSED_ADOPTIONS) + " hitSchedules=" + of(Figure.HIT_SCHEDULES);
+        return occurred().stream()
+                .map(figure -> figure.name().toLowerCase(Locale.ROOT) + "=" + of(figure))
+                .collect(Collectors.joining(" "));
     }
 }

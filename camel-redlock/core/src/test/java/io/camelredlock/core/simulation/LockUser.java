@@ -25,22 +25,21 @@ final class LockUser implements SimulatedClient.Work {
     private final SimulatedClient.World world;
     private final SplittableRandom random;
     private final Duration ttl;
-    private final LeaseRequest request;
+    private final List<Resource> locks;
     private final boolean holdsOne;
     private final boolean extendsOften;
     private final List<Lease> held = new ArrayList<>();
     private boolean last;
     private String missing = "";
 
-    /** Always requests these locks. */
+    /** Always requests these locks. {@link #LOCK} stands for the present lock of the world. */
     LockUser(SimulatedClient process, List<Resource> locks) {
         this.process = process;
         this.world = process.world();
         this.random = world.random();
         RedlockOptions options = process.redlock().options();
         this.ttl = options.ttl();
-        this.request =
-                process.redlock().request(locks.stream().map(Resource::name).toArray(String[]::new));
+        this.locks = locks;
         // a removed lease could live on beside the next one, and an engine goes through its leases in no certain order
         this.holdsOne = options.takeover() == Takeover.CLASSIC && world.extras().contains(Extra.OPERATOR);
         this.extendsOften = world.extras().contains(Extra.LATE_COMMANDS);
@@ -51,8 +50,8 @@ final class LockUser implements SimulatedClient.Work {
         if (last) {
             return;
         }
-        LeaseRequest next = request.timeout(
-                        random.nextInt(4) == 0 ? Duration.ZERO : ttl.multipliedBy(random.nextInt(1, 8)))
+        LeaseRequest next = request()
+                .timeout(random.nextInt(4) == 0 ? Duration.ZERO : ttl.multipliedBy(random.nextInt(1, 8)))
                 .autoExtend(random.nextBoolean());
         acquire(next).whenComplete((lease, failure) -> {
             if (failure != null || lease.isEmpty()) {
@@ -65,16 +64,28 @@ final class LockUser implements SimulatedClient.Work {
         });
     }
 
+    private LeaseRequest request() {
+        return process.redlock()
+                .request(locks.stream()
+                        .map(lock -> (lock.equals(LOCK) ? world.lock() : lock).name())
+                        .toArray(String[]::new));
+    }
+
     private CompletionStage<Optional<Lease>> acquire(LeaseRequest next) {
+        process.waits().wants(next.resources());
         return process.ask(
-                "an acquisition", next.timeout(), () -> process.redlock().acquireAsync(next));
+                        "an acquisition",
+                        next.timeout(),
+                        () -> process.redlock().acquireAsync(next))
+                .whenComplete((lease, failure) ->
+                        process.waits().ended(next.resources(), lease != null && lease.isPresent(), failure));
     }
 
     @Override
-    public void adopt(String handover, List<String> locks) {
+    public void adopt(String handover, List<String> names) {
         if (last
-                || !locks.equals(
-                        request.resources().stream().map(Resource::name).toList())) {
+                || !names.equals(
+                        request().resources().stream().map(Resource::name).toList())) {
             return;
         }
         process.ask(
@@ -157,13 +168,13 @@ final class LockUser implements SimulatedClient.Work {
     @Override
     public void wantOnceMore() {
         last = true;
-        missing = memberId() + " did not get " + request.resources();
+        missing = memberId() + " did not get " + locks;
         held.forEach(Lease::releaseAsync);
         wantAgain();
     }
 
     private void wantAgain() {
-        acquire(request.timeout(LeaseRequest.FOREVER)).whenComplete(this::gotLast);
+        acquire(request().timeout(LeaseRequest.FOREVER)).whenComplete(this::gotLast);
     }
 
     private void gotLast(@Nullable Optional<Lease> lease, @Nullable Throwable failure) {
@@ -171,7 +182,7 @@ final class LockUser implements SimulatedClient.Work {
             missing = "";
             hold(lease.get(), () -> {});
         } else {
-            missing = memberId() + " did not get " + request.resources() + ": " + failure;
+            missing = memberId() + " did not get " + locks + ": " + failure;
             process.later(this::wantAgain, 500);
         }
     }

@@ -27,7 +27,8 @@ final class Operator implements SimulatedClient.Work {
         if (last) {
             return;
         }
-        Resource resource = resources.get(process.world().random().nextInt(resources.size()));
+        Resource drawn = resources.get(process.world().random().nextInt(resources.size()));
+        Resource resource = drawn.equals(LockUser.LOCK) ? process.world().lock() : drawn;
         process.world().figures().count(Figures.Figure.FORCED_RELEASE);
         Runnable over = process.world().referee().removing(resource, process.clock());
         process.ask("a forced release", Duration.ZERO, () -> process.redlock().forceReleaseAsync(resource))

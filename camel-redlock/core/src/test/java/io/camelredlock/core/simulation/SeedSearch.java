@@ -2,7 +2,7 @@
 package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.Takeover;
-import java.util.Optional;
+import io.camelredlock.core.model.Routes;
 import java.util.stream.LongStream;
 
 /** Searches for a schedule with a violation. The mutation test calls it from another class loader. */
@@ -10,19 +10,21 @@ public final class SeedSearch {
 
     private SeedSearch() {}
 
-    /** Returns a violation and its seed, or an empty string. In classic the nodes keep their data. */
-    public static String firstViolation(String takeover, int schedules) {
-        Takeover mode = Takeover.valueOf(takeover);
+    /**
+     * Returns a violation and its seed, or an empty string.
+     *
+     * @param search a takeover mode, optionally followed by a colon and the extras of all schedules
+     */
+    public static String firstViolation(String search, int schedules) {
+        String[] parts = (search + ":").split(":", -1);
         return LongStream.rangeClosed(1, schedules)
                 .parallel()
-                .mapToObj(seed -> violation(seed, mode))
-                .flatMap(Optional::stream)
+                .mapToObj(seed -> Plan.of(seed, Takeover.valueOf(parts[0]), parts[1]))
+                .filter(plan -> !plan.needsRoutes())
+                .flatMap(plan -> Simulation.run(plan, Routes.NONE).violations().stream()
+                        .limit(1)
+                        .map(first -> plan + ": " + first))
                 .findAny()
                 .orElse("");
-    }
-
-    private static Optional<String> violation(long seed, Takeover mode) {
-        Simulation.Result result = Simulation.run(seed, mode, mode != Takeover.CLASSIC);
-        return result.violations().stream().findFirst().map(first -> "seed " + seed + ": " + first);
     }
 }

@@ -8,6 +8,7 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.Exhaustion;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -35,6 +36,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
         this.random = process.world().random();
         this.election = process.redlock().election(LEADERSHIP.name(), this);
         process.world().referee().watch(this);
+        process.waits().wants(List.of(LEADERSHIP));
     }
 
     ClientClock clock() {

@@ -4,11 +4,13 @@ package io.camelredlock.core.simulation;
 import io.camelredlock.core.Environment;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.Exhaustion;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -30,6 +32,8 @@ final class SimulatedClient {
     private final Exhaustion exhaustion;
     private final List<ModelNode> links;
     private final SecondRounds secondRounds = new SecondRounds();
+    private final WaitReferee waits;
+    private final int slowestNanos;
     private final Redlock redlock;
     private final Function<SimulatedClient, Work> working;
     private final Work work;
@@ -58,7 +62,15 @@ final class SimulatedClient {
             Figures figures,
             Post post,
             Answers answers,
-            Set<Extra> extras) {}
+            Set<Extra> extras) {
+
+        /** The lock that the processes compete for now. */
+        Resource lock() {
+            return extras.contains(Extra.NEW_NAMES)
+                    ? Resource.lock("lock-" + time.nanos() / 2_000_000_000)
+                    : LockUser.LOCK;
+        }
+    }
 
     /** {@code wallOff}: how wrong its wall clock is. */
     SimulatedClient(World world, RedlockOptions options, Duration wallOff, Function<SimulatedClient, Work> working) {
@@ -67,6 +79,10 @@ final class SimulatedClient {
         double rate = (random.nextDouble() - 0.5) * (random.nextBoolean() ? 0.008 : 0.001);
         clock = new ClientClock(world.time(), 1 + rate, wallOff);
         exhaustion = new Exhaustion(clock, random);
+        waits = new WaitReferee(world, options, secondRounds);
+        boolean isFar = world.extras().contains(Extra.SLOW_REPLIES) && random.nextInt(3) > 0;
+        slowestNanos = isFar ? 1 + random.nextInt((int) options.nodeTimeout().toNanos() / 5 * 2) : SHORT_NANOS;
+        world.figures().add(Figure.PROCESS_FAR_AWAY, isFar ? 1 : 0);
         links = world.servers().stream()
                 .map(server -> new ModelNode(world.time(), clock, server))
                 .toList();
@@ -84,8 +100,8 @@ final class SimulatedClient {
 
     private Environment environment() {
         return world.extras().contains(Extra.NO_THREADS) || world.extras().contains(Extra.ONE_ERROR)
-                ? new Environment(clock, exhaustion, exhaustion, exhaustion, () -> {}, secondRounds)
-                : new Environment(clock, clock, Runnable::run, random, () -> {}, secondRounds);
+                ? new Environment(clock, exhaustion, exhaustion, exhaustion, () -> {}, waits)
+                : new Environment(clock, clock, Runnable::run, random, () -> {}, waits);
     }
 
     World world() {
@@ -102,6 +118,10 @@ final class SimulatedClient {
 
     SecondRounds secondRounds() {
         return secondRounds;
+    }
+
+    WaitReferee waits() {
+        return waits;
     }
 
     Exhaustion exhaustion() {
@@ -122,7 +142,7 @@ final class SimulatedClient {
     }
 
     long shortDelay() {
-        return random.nextInt(SHORT_NANOS);
+        return random.nextInt(slowestNanos);
     }
 
     void pause(Duration duration) {

@@ -8,12 +8,12 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.Routes;
 import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -30,11 +30,9 @@ final class Simulation {
     /** The result of a schedule. */
     record Result(Figures figures, List<String> violations) {}
 
-    /** The extras that a schedule can draw. */
-    static final Set<Extra> EXTRAS = EnumSet.allOf(Extra.class);
+    static final Duration LENGTH = Duration.ofSeconds(20);
 
-    private static final Duration LENGTH = Duration.ofSeconds(20);
-
+    private final Routes routes;
     private final SplittableRandom random;
     private final SplittableRandom extraRandom;
     private final RedlockOptionsBuilder builder;
@@ -46,6 +44,9 @@ final class Simulation {
     private final Referee referee;
     private final Faults faults;
     private final ExtraFaults extraFaults;
+    private final ClockSteps steps;
+    private final DoubleFaults doubleFaults;
+    private final boolean hasDoubleFaults;
     private final SimulatedClient.World world;
     private final boolean clocksStep;
     private final long wallOffMillis;
@@ -54,17 +55,23 @@ final class Simulation {
     private int joined;
     private boolean recovering;
 
-    private Simulation(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
-        random = new SplittableRandom(seed);
-        extraRandom = new SplittableRandom(~seed);
-        boolean byDefault = extras.contains(Extra.MIXED_TTL) && takeover != Takeover.STRICT && random.nextBoolean();
+    private Simulation(Plan plan, Routes routes) {
+        this.routes = routes;
+        Takeover takeover = plan.takeover();
+        boolean nodesForget = plan.nodesForget();
+        Set<Extra> extras = plan.extras();
+        random = new SplittableRandom(plan.seed());
+        extraRandom = new SplittableRandom(~plan.seed());
+        hasDoubleFaults = nodesForget && extras.contains(Extra.DOUBLE_FAULTS);
+        boolean byDefault = takeover != Takeover.STRICT
+                && (hasDoubleFaults || (extras.contains(Extra.MIXED_TTL) && random.nextBoolean()));
         Duration ttl = byDefault ? RedlockOptions.LONGEST_MIXED_TTL : drawTtl(extras);
         builder = RedlockOptions.builder().ttl(ttl).takeover(takeover);
         if (!byDefault) {
             builder.maxTtl(random.nextInt(4) == 0 ? ttl.multipliedBy(5).dividedBy(4) : ttl);
         }
         options = builder.build();
-        topology = nodesForget ? Extra.topology(extras) : null;
+        topology = plan.topology();
         servers = drawServers(extras);
         // a client cannot detect a step on a server that it is not connected to, and S-D3 trusts the age of a marker
         boolean mayStep = topology == null || (takeover == Takeover.STRICT && topology != ModelGroup.Kind.ADDRESS);
@@ -75,15 +82,22 @@ final class Simulation {
         if (!nodesForget) {
             referee.believe(servers);
         }
-        faults = new Faults(new Faults.Scope(takeover, nodesForget, clocksStep), random, time, servers, figures);
         Post post = new Post(time, random, clients, ttl);
         Answers answers = new Answers(Recovery.longestWait(options, null));
         world = new SimulatedClient.World(time, random, servers, referee, figures, post, answers, extras);
+        steps = new ClockSteps(world, options);
+        faults = new Faults(new Faults.Scope(takeover, nodesForget, clocksStep), world, steps);
+        doubleFaults =
+                new DoubleFaults(world, clients, faults, clocksStep ? steps : null, Margins.longestHold(options));
         extraFaults = new ExtraFaults(world, extraRandom, clients, ttl);
-        wallOffMillis = switch (random.nextInt(4)) {
+        wallOffMillis = drawWallOffMillis();
+    }
+
+    private long drawWallOffMillis() {
+        return switch (random.nextInt(4)) {
             case 0 -> 0;
             case 1 -> Duration.ofHours(1).toMillis();
-            default -> ttl.toMillis() / 2;
+            default -> options.ttl().toMillis() / 2;
         };
     }
 
@@ -101,17 +115,12 @@ final class Simulation {
                 .toArray(ModelServer[]::new));
     }
 
-    /** {@code nodesForget}: whether nodes may lose their data and step their clocks. */
-    static Result run(long seed, Takeover takeover, boolean nodesForget) {
-        return run(seed, takeover, nodesForget, Extra.draw(seed, EXTRAS));
-    }
-
-    /** The same with these extras. */
-    static Result run(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
-        return new Simulation(seed, takeover, nodesForget, extras).run();
+    static Result run(Plan plan, Routes routes) {
+        return new Simulation(plan, routes).run();
     }
 
     private Result run() {
+        figures.count(Figure.SCHEDULES);
         time.afterEach(referee::look);
         servers.forEach(server -> server.longest(options.maxTtl()));
         extraFaults.begin(clocksStep);
@@ -125,6 +134,9 @@ final class Simulation {
         }
         joinOthers();
         faults.begin(clients, options, this::crash);
+        if (hasDoubleFaults) {
+            doubleFaults.begin();
+        }
         time.pass(LENGTH.multipliedBy(Faults.stretch(options)));
         recover();
         servers.forEach(server -> figures.add(Figure.HEALS, server.heals()));
@@ -155,6 +167,7 @@ final class Simulation {
     private void recover() {
         recovering = true;
         faults.end();
+        doubleFaults.end();
         extraFaults.end();
         if (failovers != null) {
             failovers.end();
@@ -162,6 +175,7 @@ final class Simulation {
         Recovery recovery = new Recovery(world, clients, Recovery.longestWait(options, topology));
         if (clocksStep) { // nodes whose clocks differ may all be needed
             extraFaults.repairCounters();
+            steps.end();
         }
         recovery.heal(extraFaults.misled(), !clocksStep && extraRandom.nextBoolean());
         recovery.run().forEach(referee::report);
@@ -171,26 +185,35 @@ final class Simulation {
         if (recovering) {
             return; // the liveness check covers only the present processes
         }
-        long quiet = faults.quietNanos();
+        long quiet = steps.quietNanos();
         if (quiet > 0) {
             time.schedule(() -> join(working), quiet);
             return;
         }
         Duration wallOff = Duration.ofMillis(random.nextLong(-wallOffMillis, wallOffMillis + 1));
-        if (world.extras().contains(Extra.MIXED_TTL)) {
+        if (options.mixedTtl()) {
+            builder.ttl(drawMixedTtl());
+        } else if (world.extras().contains(Extra.MIXED_TTL)) {
             Duration ttl = options.ttl().multipliedBy(random.nextInt(1, 5)).dividedBy(4);
-            builder.ttl(ttl);
-            if (!options.mixedTtl()) {
-                builder.maxTtl(random.nextBoolean() ? ttl : options.maxTtl()).previousMaxTtl(options.maxTtl());
-            }
+            builder.ttl(ttl)
+                    .maxTtl(random.nextBoolean() ? ttl : options.maxTtl())
+                    .previousMaxTtl(options.maxTtl());
         }
         RedlockOptions own = builder.memberId("m" + ++joined).build();
         SimulatedClient client = new SimulatedClient(world, own, wallOff, working);
         clients.add(client);
         if (failovers != null) {
-            failovers.route(client);
+            routes.follow(failovers.groups(), client.links(), client.clock(), own);
         }
         client.work().begin();
+    }
+
+    /** Draws any ttl that may mix, and often the shortest or the longest. */
+    private Duration drawMixedTtl() {
+        long shortest = RedlockOptions.SHORTEST_MIXED_TTL.toMillis();
+        long longest = RedlockOptions.LONGEST_MIXED_TTL.toMillis();
+        long drawn = random.nextLong(0, longest + 2 * shortest);
+        return Duration.ofMillis(Math.max(shortest, Math.min(longest, drawn)));
     }
 
     /** Kills the process and starts a replacement. */

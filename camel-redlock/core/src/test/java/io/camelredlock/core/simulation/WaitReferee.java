@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.simulation;
+
+import io.camelredlock.core.Metrics;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.simulation.Figures.Figure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports a takeover wait of one process that has no cause. In {@code guarded}, only two things excuse a wait: a grant of that name
+ * that nobody released, or a node that has lost data, was replaced or has stepped its clock.
+ */
+final class WaitReferee implements Metrics {
+
+    private final SimulatedClient.World world;
+    private final RedlockOptions options;
+    private final SecondRounds secondRounds;
+    private final List<List<Resource>> wanted = new ArrayList<>();
+
+    WaitReferee(SimulatedClient.World world, RedlockOptions options, SecondRounds secondRounds) {
+        this.world = world;
+        this.options = options;
+        this.secondRounds = secondRounds;
+    }
+
+    /** Notes that the process begins to compete for these resources. */
+    void wants(List<Resource> resources) {
+        wanted.add(resources);
+    }
+
+    /** Judges the end of an acquisition, which may have given up because of a wait. */
+    void ended(List<Resource> resources, boolean isGranted, @Nullable Throwable failure) {
+        if (isGranted && !hasCause()) {
+            world.figures().count(Figure.GRANTS_WITHOUT_CAUSE_TO_WAIT);
+        }
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof TakeoverPendingException) {
+            judge(String.valueOf(cause.getMessage()));
+        }
+        wanted.remove(resources);
+    }
+
+    @Override
+    public void round(Verb verb, Result result, long nanos) {
+        secondRounds.round(verb, result, nanos);
+    }
+
+    @Override
+    public void takeoverWait(boolean held, long nanos) {
+        judge(nanos / 1_000_000 + " ms for " + wanted);
+    }
+
+    private void judge(String wait) {
+        if (!wanted.isEmpty() && !hasCause()) {
+            world.referee().report(options.memberId() + " waited without a cause: " + wait);
+        }
+    }
+
+    private boolean hasCause() {
+        return options.takeover() != Takeover.GUARDED
+                || world.figures().hasDisturbedNodes()
+                || wanted.stream().flatMap(List::stream).anyMatch(this::endedUnreleased);
+    }
+
+    private boolean endedUnreleased(Resource resource) {
+        return world.servers().stream().anyMatch(server -> server.endedUnreleased(resource));
+    }
+}
