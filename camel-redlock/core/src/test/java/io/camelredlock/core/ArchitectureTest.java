@@ -30,5 +30,8 @@ final class ArchitectureTest {
             .resideInAnyPackage("java..", "org.slf4j..", "org.jspecify..", "io.camelredlock.core..");
 
     @ArchTest
+    static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
+
+    @ArchTest
     static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.core");
 }

@@ -63,6 +63,16 @@ public final class HouseRules {
             .haveModifier(JavaModifier.FINAL)
             .allowEmptyShould(true);
 
+    /** A recipe uses the engine as an application does, so users can write their own. */
+    @ArchTest
+    public static final ArchRule RECIPES_USE_ONLY_THE_PUBLIC_API = noClasses()
+            .that()
+            .resideInAPackage("io.camelredlock.core.recipes..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.camelredlock.core.internal..")
+            .allowEmptyShould(true);
+
     @ArchTest
     static final ArchRule ONLY_THE_TICKER_READS_CLOCKS = noClasses()
             .that()
@@ -107,6 +117,11 @@ public final class HouseRules {
                 .assignedFrom(new HiddenTypes(root + ".internal."))
                 .should()
                 .beFreeOfCycles();
+    }
+
+    /** Covers public types too. They need small rings, such as a listener that receives its source. */
+    public static ArchRule ringsAreSmall() {
+        return classes().should(new SmallRings(4));
     }
 
     private record HiddenTypes(String prefix) implements SliceAssignment {
