@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * When the engine extends a lease by itself, and to which ttl (S-L3). All leases of an engine are due on one grid, so that more
@@ -16,12 +19,15 @@ final class ExtensionSchedule {
     /** A lock that is held only briefly is released within this time, and so costs no extra round. */
     private static final long SOON_NANOS = Duration.ofMillis(20).toNanos();
 
+    private static final Logger LOG = LoggerFactory.getLogger(ExtensionSchedule.class);
+
     private final Timers timers;
     private final RedlockOptions options;
     private final LeaseState lease;
     private final Alarm next;
     private boolean automatic;
     private long holdUntil;
+    private boolean hasWarned;
 
     ExtensionSchedule(Timers timers, RedlockOptions options, LeaseState lease) {
         this.timers = timers;
@@ -90,7 +96,25 @@ final class ExtensionSchedule {
         long allowed =
                 holdUntil - timers.nowNotAhead() + lease.validity().drift().toNanos();
         lease.reachedMaxHold(allowed <= ttl);
+        warnBeforeMaxHold(allowed);
         return Duration.ofNanos(Math.min(Math.max(ttl, left.toNanos()), allowed));
+    }
+
+    /** Warns when a fifth of {@code maxHold} is left, or at the first extension that {@code maxHold} shortens if that is sooner. */
+    private void warnBeforeMaxHold(long leftNanos) {
+        LeaseRequest request = lease.request();
+        if (!hasWarned
+                && leftNanos
+                        <= Math.max(
+                                request.maxHold().toNanos() / 5, request.ttl().toNanos())) {
+            hasWarned = true;
+            LOG.warn(
+                    "The lease on {} will end in {} ms, when it has been held for maxHold ({} ms), even if its work is still"
+                            + " running. If the work needs longer, raise the option maxHold.",
+                    request.resources(),
+                    Math.max(0, holdUntil - timers.nowNotAhead()) / 1_000_000,
+                    request.maxHold().toMillis());
+        }
     }
 
     /** The ttl that adds this much to the remaining time. */

@@ -126,7 +126,7 @@ public final class LeaseState {
     /** Checks the clock. The first thread to see that the deadline has passed ends the lease, without waiting for the timer. */
     public boolean isValid() {
         if (!hasEnded() && deadline - timers.now() <= 0) {
-            end(reachedMaxHold ? Losses.of(Loss.Reason.HELD_TOO_LONG, "maxHold " + request.maxHold()) : EXPIRED);
+            end(reachedMaxHold ? Losses.heldTooLong(request.maxHold()) : EXPIRED);
         }
         return !hasEnded();
     }

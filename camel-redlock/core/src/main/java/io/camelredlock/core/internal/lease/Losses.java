@@ -5,6 +5,7 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.round.Votes;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -22,6 +23,10 @@ public final class Losses {
     /** A loss without votes. */
     public static Loss of(Loss.Reason reason, String detail) {
         return new Loss(reason, detail, List.of());
+    }
+
+    static Loss heldTooLong(Duration maxHold) {
+        return of(Loss.Reason.HELD_TOO_LONG, "maxHold " + maxHold + " has passed; raise that option for longer work");
     }
 
     /** The loss of a lease that too many nodes refused. */

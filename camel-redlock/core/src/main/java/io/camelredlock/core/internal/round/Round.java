@@ -117,6 +117,9 @@ public final class Round {
         for (int node : votes.outstanding().stream().toArray()) {
             votes = votes.with(node, Votes.vote(nodes.name(node), failed));
         }
+        if (sending) {
+            verb = null; // the round has no start to measure from
+        }
         sending = false;
         progress();
     }
@@ -141,7 +144,6 @@ public final class Round {
     }
 
     private void send(Duration timeout, IntFunction<@Nullable Command> commands) {
-        startNanos = nodes.timers().nowNotAhead();
         BitSet asked = new BitSet();
         for (int node = 0; node < calls.length; node++) {
             Command command = commands.apply(node);
@@ -159,6 +161,7 @@ public final class Round {
         for (int node = 0; node < calls.length; node++) {
             submit(node);
         }
+        startNanos = nodes.timers().nowNotAhead(); // read after sending, so that a failing clock keeps no release back
         timer = nodes.timers().after(timeout.toNanos(), () -> run(() -> timeOut(timeout)));
         sending = false;
     }
@@ -185,9 +188,23 @@ public final class Round {
         }
     }
 
+    /**
+     * A timer that fires late shows that this process was paused. The replies may have arrived meanwhile, so the threads of the
+     * nodes get time to read them. This happens once, because a busy machine makes every timer late.
+     */
     private void timeOut(Duration timeout) {
-        votes.outstanding().stream()
-                .forEach(node -> count(node, Votes.unanswered(nodes.name(node), timeout.toMillis())));
+        long lateNanos = elapsedNanos() - timeout.toNanos();
+        if (settled || lateNanos < timeout.toNanos() / 10) {
+            giveUp(timeout, "");
+            return;
+        }
+        String note = ", and this process was paused or overloaded for " + lateNanos / 1_000_000 + " ms";
+        timer = nodes.timers().after(Math.min(lateNanos, timeout.toNanos()), () -> run(() -> giveUp(timeout, note)));
+    }
+
+    private void giveUp(Duration timeout, String note) {
+        String reason = "no answer within " + timeout.toMillis() + " ms" + note;
+        votes.outstanding().stream().forEach(node -> count(node, Votes.unanswered(nodes.name(node), reason)));
         progress();
     }
 
@@ -228,7 +245,7 @@ public final class Round {
     }
 
     private long elapsedNanos() {
-        return Math.max(0, nodes.timers().nowNotAhead() - startNanos);
+        return sending ? 0 : Math.max(0, nodes.timers().nowNotAhead() - startNanos);
     }
 
     private void cancelTimer() {

@@ -161,8 +161,8 @@ public final class Votes {
     }
 
     /** The vote of a node that did not answer in time. */
-    public static Vote unanswered(String node, long millis) {
-        return new Vote(node, Vote.Kind.UNANSWERED, Answer.failed("no answer within " + millis + " ms"));
+    public static Vote unanswered(String node, String reason) {
+        return new Vote(node, Vote.Kind.UNANSWERED, Answer.failed(reason));
     }
 
     /** Turns a grant into LOST if the node's data set has changed: it may show the keys, but has not kept them. */

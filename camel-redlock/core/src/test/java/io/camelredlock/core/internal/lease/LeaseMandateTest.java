@@ -115,10 +115,11 @@ class LeaseMandateTest {
         Lease lease = acquire(engine, engine.request("orders"));
         ages(0, 3_000, 3_000);
         assertThat(cluster.await(lease.verifyAsync()).verdict()).isEqualTo(Verification.Verdict.UNKNOWN);
-        assertThat(cluster.awaitFailure(lease.extendAsync(TTL))).hasMessageContaining("witnesses");
+        assertThat(cluster.awaitFailure(lease.extendAsync(TTL)))
+                .hasMessageContaining("no majority of the Sentinels or cluster nodes");
         assertThat(cluster.awaitFailure(
                         engine.acquireAsync(engine.request("other").timeout(Duration.ZERO))))
                 .isInstanceOf(QuorumUnreachableException.class)
-                .hasMessageContaining("witnesses");
+                .hasMessageContaining("no majority of the Sentinels or cluster nodes");
     }
 }

@@ -152,7 +152,7 @@ class MetricsTest {
             case 'H' -> votes.with(node, Votes.vote(name, Answer.held(1, "other")));
             case 'F' -> votes.with(node, Votes.vote(name, Answer.failed("down")));
             case 'I' -> votes.with(node, Votes.vote(name, Answer.ineligible("replica")));
-            case '-' -> votes.with(node, Votes.unanswered(name, 50));
+            case '-' -> votes.with(node, Votes.unanswered(name, "no answer"));
             default -> votes;
         };
     }
