@@ -51,6 +51,10 @@
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The JVMs that share the integration tests of a module. -->
     <it.forks>1</it.forks>
+    <!-- -Dslow adds the tests with this tag. -->
+    <excludedGroups>slow</excludedGroups>
+    <!-- The tests provoke thousands of warnings. Their output goes to the reports under target. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <!-- The client, JUnit, SLF4J, AssertJ and Awaitility follow what this Camel pins. -->
     <camel.version>4.18.0</camel.version>
@@ -288,8 +292,6 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
-              <!-- Concatenation by invokedynamic costs a cold standby milliseconds at its first takeover. -->
-              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -442,6 +444,42 @@
         <directory>${project.basedir}/target/fast</directory>
       </build>
     </profile>
+    <!-- Runs the slow tests too. -->
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>slow</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
+    <!-- A test that is named on the command line runs even if it is slow. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
+    <!-- The same for an integration test. -->
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
     <!-- Runs an example: builds its dependencies and skips the tests. -->
     <profile>
       <id>run</id>
@@ -513,6 +551,7 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
+                  <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

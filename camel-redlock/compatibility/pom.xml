@@ -21,6 +21,8 @@
     <!-- The version of the Camel modules that a profile cannot get in its own release. -->
     <camel.elsewhere>${camel.version}</camel.elsewhere>
     <compatibility.skip>true</compatibility.skip>
+    <!-- The slow tests run too. -->
+    <excludedGroups />
     <!-- The optimizing compiler would take a core from tests that run side by side. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
     <maven.deploy.skip>true</maven.deploy.skip>
