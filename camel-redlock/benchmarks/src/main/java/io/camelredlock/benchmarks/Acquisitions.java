@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.Callers;
+import io.camelredlock.benchmarks.clients.Contestant;
+import io.camelredlock.benchmarks.clients.Engine;
 import io.camelredlock.core.Lease;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,24 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.ClientProcess;
+import io.camelredlock.benchmarks.clients.LockClient;
+import io.camelredlock.benchmarks.clients.RedissonRedLocks;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 
 /** The CPU time that one client and five nodes spend on extending 10,000 leases every three seconds. */
 final class ManyLeases {
-
-    static final Duration PERIOD = Duration.ofSeconds(3);
 
     private ManyLeases() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Scale scale = Scale.of(arguments);
         Report report = new Report("many-leases");
-        for (String name : List.of(Engine.NAME, RedissonRedLocks.NAME)) {
+        for (String name : ClientProcess.enginesAnd(RedissonRedLocks.NAME)) {
             try (RedisNodes nodes = RedisNodes.start(5);
-                    ClientProcess client = ClientProcess.jvm(name).connect(nodes.addresses() + " " + PERIOD)) {
+                    ClientProcess client =
+                            ClientProcess.jvm(name).connect(nodes.addresses() + " " + LockClient.EXTEND_PERIOD)) {
                 client.ask("hold " + scale.pick(500, 10_000));
                 Thread.sleep(scale.pick(0, 39_000)); // for the JIT compiler
                 report.add(measure(client, nodes, scale.pick(3_000, 30_000)));

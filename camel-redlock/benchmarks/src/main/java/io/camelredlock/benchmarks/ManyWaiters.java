@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.Engine;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.testkit.RedisNodes;

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.ClientProcess;
+import io.camelredlock.benchmarks.clients.FanOut;
+import io.camelredlock.benchmarks.clients.RedissonRedLocks;
+import io.camelredlock.benchmarks.clients.Samples;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -33,8 +38,10 @@ final class NextHolder {
 
     private static void compete(RedisNodes nodes, int handOvers, Report report)
             throws IOException, InterruptedException {
-        List<NextHolder> all = List.of(
-                new NextHolder(FanOut.NAME), new NextHolder(Engine.NAME), new NextHolder(RedissonRedLocks.NAME));
+        List<NextHolder> all = new ArrayList<>(List.of(new NextHolder(FanOut.NAME)));
+        for (String name : ClientProcess.enginesAnd(RedissonRedLocks.NAME)) {
+            all.add(new NextHolder(name));
+        }
         all.forEach(each -> each.holderAndWaiter.forEach(
                 client -> client.connect(nodes.addresses()).race(1, Duration.ofSeconds(1))));
         all.forEach(each -> each.holderAndWaiter.get(0).ask("lock"));

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.ClientProcess;
+import io.camelredlock.benchmarks.clients.FanOut;
+import io.camelredlock.benchmarks.clients.Lap;
+import io.camelredlock.benchmarks.clients.RedissonRedLocks;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
@@ -36,7 +40,8 @@ final class Pairs {
     }
 
     private void run() throws IOException, InterruptedException {
-        for (String name : List.of(FanOut.NAME, Engine.NAME, RedissonRedLocks.NAME)) {
+        clients.add(ClientProcess.jvm(FanOut.NAME));
+        for (String name : ClientProcess.enginesAnd(RedissonRedLocks.NAME)) {
             clients.add(ClientProcess.jvm(name));
         }
         ClientProcess.nodeRedlock().ifPresent(clients::add);
@@ -51,7 +56,10 @@ final class Pairs {
                 compete(nodes, links.addresses(), 1);
             }
         }
-        compare(clients.get(1), "volatile-lru, nothing evicted", Pairs::withEvictionAllowed);
+        for (ClientProcess engine :
+                clients.subList(1, 1 + ClientProcess.enginesAnd().size())) {
+            compare(engine, "volatile-lru, nothing evicted", Pairs::withEvictionAllowed);
+        }
         clients.remove(0).close(); // a frozen node would stop the fan-out for ever
         for (ClientProcess client : clients) {
             compare(client, "one node frozen, one dead", Pairs::withFailedNodes);
@@ -75,9 +83,7 @@ final class Pairs {
 
     private void compete(RedisNodes nodes, String addresses, int callers) {
         clients.forEach(client -> client.connect(addresses));
-        List<Runner> runners = clients.stream()
-                .map(client -> new Runner(client.name(), () -> client.race(callers, LAP)))
-                .toList();
+        List<Runner> runners = Runner.ofProcesses(clients, callers, LAP);
         Runner.compete(nodes, runners, scale.pick(1, 9)).forEach(row -> pairs.add(row.with("callers", callers)));
         clients.forEach(client -> client.ask("disconnect"));
     }

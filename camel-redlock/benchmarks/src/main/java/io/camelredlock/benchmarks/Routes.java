@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.Callers;
+import io.camelredlock.benchmarks.clients.Contestant;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.testkit.RedisNodes;
 import org.apache.camel.Exchange;

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.ClientProcess;
+import io.camelredlock.benchmarks.clients.Contestant;
+import io.camelredlock.benchmarks.clients.Lap;
+import io.camelredlock.benchmarks.clients.Race;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +33,13 @@ final class Runner {
     static List<Runner> of(List<Contestant> contestants, int callers, Duration lap) {
         return contestants.stream()
                 .map(each -> new Runner(each.name(), () -> Race.run(each, callers, lap)))
+                .toList();
+    }
+
+    /** Runners for clients in processes of their own. */
+    static List<Runner> ofProcesses(List<ClientProcess> clients, int callers, Duration lap) {
+        return clients.stream()
+                .map(client -> new Runner(client.name(), () -> client.race(callers, lap)))
                 .toList();
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.Contestant;
+import io.camelredlock.benchmarks.clients.Engine;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptions;

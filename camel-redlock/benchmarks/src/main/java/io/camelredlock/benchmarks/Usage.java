@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
-import com.sun.management.OperatingSystemMXBean;
+import io.camelredlock.benchmarks.clients.Race;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
@@ -18,9 +17,6 @@ import java.util.List;
  */
 record Usage(long nanos, long clientNanos, double nodeMicros, long commands, long reads) {
 
-    private static final OperatingSystemMXBean PROCESS =
-            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-
     static Usage now(RedisNodes nodes) {
         List<String> figures = nodes.stream()
                 .flatMap(node -> node.ask(jedis -> jedis.info("cpu") + "\r\n" + jedis.info("stats"))
@@ -28,14 +24,10 @@ record Usage(long nanos, long clientNanos, double nodeMicros, long commands, lon
                 .toList();
         return new Usage(
                 System.nanoTime(),
-                clientNanosNow(),
+                Race.cpuNanos(),
                 1e6 * (sum(figures, "used_cpu_user:") + sum(figures, "used_cpu_sys:")),
                 nodes.stream().mapToLong(Usage::scripts).sum(),
                 (long) sum(figures, "total_reads_processed:"));
-    }
-
-    static long clientNanosNow() {
-        return PROCESS.getProcessCpuTime();
     }
 
     private static long scripts(RedisNode node) {

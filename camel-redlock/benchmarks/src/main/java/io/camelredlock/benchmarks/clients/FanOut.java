@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,9 +13,9 @@ import redis.clients.jedis.Protocol;
  * The base of all ratios: the caller writes {@code SET NX PX} to all nodes and reads all replies, then does the same with
  * compare-and-delete. Each caller has its own connections. This is no safe lock: it has no clock, and one frozen node stops it.
  */
-final class FanOut implements LockClient {
+public final class FanOut implements LockClient {
 
-    static final String NAME = "fan-out";
+    public static final String NAME = "fan-out";
 
     private static final String IF_OWNED = "if redis.call('GET', KEYS[1]) == ARGV[1] then ";
     private static final String DELETE = "return redis.call('DEL', KEYS[1]) end";

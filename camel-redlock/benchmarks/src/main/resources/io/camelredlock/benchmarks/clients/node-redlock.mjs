@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs node-redlock under the orders connect, disconnect and race of ClientMain.
 import { createInterface } from 'node:readline';
+import { setTimeout } from 'node:timers/promises';
 import Redis from 'ioredis';
 import Redlock from 'redlock';
 
@@ -21,11 +22,13 @@ const orders = {
     return '0';
   },
 
-  async race(callers, millis) {
+  async race(callers, millis, pause) {
     const acquires = [], pairs = [], cpuBefore = process.cpuUsage(), begin = performance.now();
     let failures = 0;
     await Promise.all(Array.from({ length: Number(callers) }, async (_, caller) => {
-      for (let start = performance.now(); start - begin < Number(millis); start = performance.now()) {
+      while (performance.now() - begin < Number(millis)) {
+        if (pause > 0) await setTimeout(Math.random() * pause);
+        const start = performance.now();
         try {
           const lock = await redlock.acquire([`node-redlock-${caller}`], 10_000);
           acquires.push(performance.now() - start);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,9 +12,9 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
 /** Redisson's RedLock over one client for each node, with Redisson's defaults. */
-final class RedissonRedLocks implements LockClient {
+public final class RedissonRedLocks implements LockClient {
 
-    static final String NAME = "Redisson";
+    public static final String NAME = "Redisson";
 
     private static final long TTL_SECONDS = 10;
 
@@ -30,7 +30,7 @@ final class RedissonRedLocks implements LockClient {
     private static RedissonClient client(String address) {
         Config config = new Config();
         config.useSingleServer().setAddress("redis://" + address);
-        config.setLockWatchdogTimeout(3 * ManyLeases.PERIOD.toMillis()); // it extends after a third
+        config.setLockWatchdogTimeout(3 * EXTEND_PERIOD.toMillis()); // it extends after a third
         return Redisson.create(config);
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
@@ -13,40 +13,40 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The engine of this project. */
-final class Engine implements LockClient {
+public final class Engine implements LockClient {
 
-    static final String NAME = "camel-redlock";
+    public static final String NAME = "camel-redlock";
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final String name;
     private final Redlock redlock;
 
-    Engine(String name, RedisNodes nodes, RedlockOptions options) {
+    public Engine(String name, RedisNodes nodes, RedlockOptions options) {
         this(name, connect(nodes, options));
     }
 
     /** Waits until every node votes. */
-    Engine(String name, Redlock redlock) {
+    public Engine(String name, Redlock redlock) {
         this.name = name;
         this.redlock = redlock;
         awaitAllNodes(redlock);
     }
 
     /** A new engine that has not waited for any node. */
-    static Redlock connect(RedisNodes nodes, RedlockOptions options) {
+    public static Redlock connect(RedisNodes nodes, RedlockOptions options) {
         return JedisRedlock.connect(
                 JedisOptions.builder().nodes(nodes.addresses()).build(), options);
     }
 
     /** Until every node votes. */
-    static void awaitAllNodes(Redlock redlock) {
+    public static void awaitAllNodes(Redlock redlock) {
         while (!Set.copyOf(redlock.nodeConditions().values()).equals(Set.of("ok"))) {
             LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    Redlock redlock() {
+    public Redlock redlock() {
         return redlock;
     }
 

@@ -1,41 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
 import java.time.Duration;
 import java.util.Arrays;
 
 /** How long something took, many times. Not safe for use by several threads. */
-final class Samples {
+public final class Samples {
 
     private long[] nanos = new long[1024];
     private int size;
 
-    void add(long elapsedNanos) {
+    public void add(long elapsedNanos) {
         if (size == nanos.length) {
             nanos = Arrays.copyOf(nanos, 2 * size);
         }
         nanos[size++] = elapsedNanos;
     }
 
-    void addAll(Samples more) {
+    public void addAll(Samples more) {
         for (int i = 0; i < more.size; i++) {
             add(more.nanos[i]);
         }
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    double medianMicros() {
+    public double medianMicros() {
         return micros(0.5);
     }
 
-    double p99Micros() {
+    public double p99Micros() {
         return micros(0.99);
     }
 
-    double maxMicros() {
+    public double maxMicros() {
         return micros(1);
     }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
 /** One way to acquire and release locks on a set of nodes. */
-interface Contestant extends AutoCloseable {
+public interface Contestant extends AutoCloseable {
 
     String name();
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
@@ -76,11 +76,15 @@ final class ClientMain implements ElectionListener {
                 return now();
             }
             case "race" -> {
-                return Race.run(client(), Integer.parseInt(order[1]), Duration.ofMillis(Long.parseLong(order[2])));
+                return Race.run(client(), Integer.parseInt(order[1]), millis(order[2]), millis(order[3]));
             }
             default -> throw new IllegalArgumentException("unknown order " + order[0]);
         }
         return start;
+    }
+
+    private static Duration millis(String word) {
+        return Duration.ofMillis(Long.parseLong(word));
     }
 
     private LockClient connect(String addresses, RedlockOptions options) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -9,11 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Scanner;
+import java.util.stream.Stream;
 
 /** A client in a process of its own. It takes the orders of {@link ClientMain}, and ends with its input. */
-final class ClientProcess implements AutoCloseable {
+public final class ClientProcess implements AutoCloseable {
+
+    /** The engine of an earlier release. The system property of this name is a folder with its jars. */
+    public static final String BASELINE = "baseline";
 
     private static final Path NODE_FOLDER = Path.of("target", "node-redlock");
 
@@ -31,20 +38,41 @@ final class ClientProcess implements AutoCloseable {
         this.replies = new Scanner(process.getInputStream(), StandardCharsets.UTF_8);
     }
 
+    /** The names of today's engine, of the baseline if there is one, and of these other clients. */
+    public static List<String> enginesAnd(String... others) {
+        Stream<String> engines =
+                System.getProperty(BASELINE) == null ? Stream.of(Engine.NAME) : Stream.of(Engine.NAME, BASELINE);
+        return Stream.concat(engines, Stream.of(others)).toList();
+    }
+
+    /** Starts node-redlock if it is available, and then the engines. */
+    public static List<ClientProcess> enginesAndNodeRedlock() throws IOException, InterruptedException {
+        List<ClientProcess> clients = new ArrayList<>(nodeRedlock().stream().toList());
+        for (String name : enginesAnd()) {
+            clients.add(jvm(name));
+        }
+        return clients;
+    }
+
+    private static String baselineClassPath() {
+        return Path.of(System.getProperty(BASELINE)) + File.separator + "*" + File.pathSeparator
+                + System.getProperty("java.class.path");
+    }
+
     /** Starts a JVM with default settings for the {@link LockClient} of this name. */
-    static ClientProcess jvm(String name) throws IOException {
+    public static ClientProcess jvm(String name) throws IOException {
         return new ClientProcess(
                 name,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                 "-cp",
-                System.getProperty("java.class.path"),
+                name.equals(BASELINE) ? baselineClassPath() : System.getProperty("java.class.path"),
                 ClientMain.class.getName(),
                 name);
     }
 
     /** Installs node-redlock with npm and starts it. Empty if Node.js or the packages are not available. */
-    static Optional<ClientProcess> nodeRedlock() throws InterruptedException {
+    public static Optional<ClientProcess> nodeRedlock() throws InterruptedException {
         try (InputStream source = ClientProcess.class.getResourceAsStream("node-redlock.mjs")) {
             Path script = Files.createDirectories(NODE_FOLDER).resolve("client.mjs");
             Files.copy(source, script, StandardCopyOption.REPLACE_EXISTING);
@@ -63,35 +91,44 @@ final class ClientProcess implements AutoCloseable {
         }
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    ClientProcess connect(String addresses) {
+    public ClientProcess connect(String addresses) {
         ask("connect " + addresses);
         return this;
     }
 
-    Lap race(int callers, Duration length) {
-        send("race " + callers + " " + length.toMillis());
+    public Lap race(int callers, Duration length) {
+        return race(callers, length, Duration.ZERO);
+    }
+
+    /** Each caller pauses for a random time of up to {@code pause} before each pair. */
+    public Lap race(int callers, Duration length, Duration pause) {
+        send("race " + callers + " " + length.toMillis() + " " + pause.toMillis());
         return Lap.parse(replies.nextLine());
     }
 
     /** Sends an order and returns the time in its reply. */
-    long ask(String order) {
+    public long ask(String order) {
         send(order);
         return awaitReply();
     }
 
-    void send(String order) {
+    public void send(String order) {
         orders.println(order);
     }
 
-    long awaitReply() {
+    public long awaitReply() {
         return Long.parseLong(replies.nextLine());
     }
 
-    Duration cpuTime() {
+    public long pid() {
+        return process.pid();
+    }
+
+    public Duration cpuTime() {
         return process.info().totalCpuDuration().orElseThrow();
     }
 

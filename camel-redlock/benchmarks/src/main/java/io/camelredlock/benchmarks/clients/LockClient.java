@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.benchmarks;
+package io.camelredlock.benchmarks.clients;
+
+import java.time.Duration;
 
 /** A client of Redis that the benchmarks compare with others. */
-interface LockClient extends Contestant {
+public interface LockClient extends Contestant {
+
+    /** The period of {@link #hold}. */
+    Duration EXTEND_PERIOD = Duration.ofSeconds(3);
 
     /** Waits for a lock that another process may hold, and returns the action that releases it. */
     Runnable lock(String name) throws InterruptedException;
