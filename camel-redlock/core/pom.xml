@@ -13,11 +13,6 @@
   <name>camel-redlock: core</name>
   <description>The Redlock algorithm and leader election, without a Redis client</description>
 
-  <properties>
-    <!-- Of the simulation; more, or another range of seeds: see SimulationTest. -->
-    <simulation.schedules>100000</simulation.schedules>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -43,9 +38,6 @@
         <configuration>
           <!-- The simulation makes much garbage and no old objects: a sixth less time than with G1. -->
           <argLine>-XX:+UseParallelGC</argLine>
-          <systemPropertyVariables>
-            <simulation.schedules>${simulation.schedules}</simulation.schedules>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -59,8 +51,12 @@
             <configuration>
               <includes>
                 <include>**/HouseRules*</include>
+                <include>**/SmallRings*</include>
+                <include>**/CapturedLog*</include>
                 <include>**/PublicApi.class</include>
                 <include>**/model/*.class</include>
+                <include>**/simulation/*.class</include>
+                <include>**/mutation/Mutation*.class</include>
               </includes>
             </configuration>
           </execution>
@@ -68,18 +64,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>fast</id>
-      <activation>
-        <property>
-          <name>fast</name>
-        </property>
-      </activation>
-      <properties>
-        <simulation.schedules>5000</simulation.schedules>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -11,20 +11,17 @@ public final class SeedSearch {
     private SeedSearch() {}
 
     /**
-     * Returns a violation and its seed, or an empty string.
+     * Returns whether one of the first schedules has a violation.
      *
      * @param search a takeover mode, optionally followed by a colon and the extras of all schedules
      */
-    public static String firstViolation(String search, int schedules) {
+    public static boolean findsViolation(String search, int schedules) {
         String[] parts = (search + ":").split(":", -1);
         return LongStream.rangeClosed(1, schedules)
                 .parallel()
                 .mapToObj(seed -> Plan.of(seed, Takeover.valueOf(parts[0]), parts[1]))
                 .filter(plan -> !plan.needsRoutes())
-                .flatMap(plan -> Simulation.run(plan, Routes.NONE).violations().stream()
-                        .limit(1)
-                        .map(first -> plan + ": " + first))
-                .findAny()
-                .orElse("");
+                .anyMatch(
+                        plan -> !Simulation.run(plan, Routes.NONE).violations().isEmpty());
     }
 }

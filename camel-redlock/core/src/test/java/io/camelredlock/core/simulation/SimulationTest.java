@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs the engine on independent servers under random faults in virtual time. The tests of the Jedis module run the other schedules.
  * {@code src-docs/simulation.md} shows how to select schedules and replay a seed.
  */
+@ExtendWith(MutedLog.class)
 class SimulationTest {
 
     private static final Set<Figure> WITH_ROUTES = EnumSet.range(Figure.FAILED_OVER, Figure.CLIENT_MISINFORMED);

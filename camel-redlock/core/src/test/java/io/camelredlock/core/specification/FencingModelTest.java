@@ -3,17 +3,15 @@ package io.camelredlock.core.specification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Fencing tokens are distinct and ordered in every reachable state, and each rule is needed for that. */
+@Tag("slow")
 class FencingModelTest {
-
-    private static final Logger LOG = LoggerFactory.getLogger(FencingModelTest.class);
 
     @ParameterizedTest(name = "{0} nodes, {1} overlapping attempts")
     @CsvSource({"1,3", "2,2", "3,2"})
@@ -21,7 +19,6 @@ class FencingModelTest {
         FencingModel model = new FencingModel(nodes, attempts);
 
         assertThat(model.findsViolation()).isFalse();
-        LOG.warn("MODEL fencing nodes={} attempts={} states={} violations=0", nodes, attempts, model.states());
     }
 
     @ParameterizedTest(name = "{0} nodes, {1} attempts of which the last adopts")
@@ -30,7 +27,6 @@ class FencingModelTest {
         FencingModel model = new FencingModel(nodes, attempts).adopting();
 
         assertThat(model.findsViolation()).isFalse();
-        LOG.warn("MODEL adopting nodes={} attempts={} states={} violations=0", nodes, attempts, model.states());
     }
 
     @ParameterizedTest

@@ -3,16 +3,14 @@ package io.camelredlock.core.specification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A hand-over gives two holders in no reachable state, and each rule is needed for that. */
+@Tag("slow")
 class HandoverModelTest {
-
-    private static final Logger LOG = LoggerFactory.getLogger(HandoverModelTest.class);
 
     @Test
     void holdersNeverOverlap() {
@@ -20,7 +18,6 @@ class HandoverModelTest {
 
         assertThat(model.findsViolation()).isFalse();
         assertThat(model.states()).isGreaterThan(1000);
-        LOG.warn("MODEL handover states={} depth={} violations=0", model.states(), model.depth());
     }
 
     @ParameterizedTest
@@ -29,6 +26,5 @@ class HandoverModelTest {
         HandoverModel model = new HandoverModel(3, 2, 2, mutant);
 
         assertThat(model.findsViolation()).as("two holders with %s", mutant).isTrue();
-        LOG.warn("MODEL mutant {} caught after {} events", mutant, model.depth());
     }
 }

@@ -5,44 +5,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.specification.TakeoverModel.Mutant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** No loss of data gives two holders, and each rule is needed for that. {@code -Dmodels=large} adds scopes that take minutes. */
+@Tag("slow")
 class TakeoverModelTest {
-
-    private static final Logger LOG = LoggerFactory.getLogger(TakeoverModelTest.class);
 
     @ParameterizedTest(name = "{0}: {1} nodes, {2} clients, ttl {3}, {4} faults")
     @CsvSource({"STRICT,3,2,2,0", "GUARDED,3,2,2,1", "GUARDED,1,3,2,2"})
     void holdersNeverOverlap(Takeover takeover, int nodes, int clients, int ttl, int faults) {
-        exhaust("takeover " + takeover, new TakeoverModel(takeover, nodes, clients, ttl).faults(faults));
+        exhaust(new TakeoverModel(takeover, nodes, clients, ttl).faults(faults));
     }
 
     @ParameterizedTest(name = "{0}: {1} faults")
     @CsvSource({"STRICT,3", "GUARDED,1"})
     void healingCausesNoOverlap(Takeover takeover, int faults) {
-        exhaust(
-                "healing " + takeover,
-                new TakeoverModel(takeover, 3, 2, 2).faults(faults).healing());
+        exhaust(new TakeoverModel(takeover, 3, 2, 2).faults(faults).healing());
     }
 
     @Test
     @EnabledIfSystemProperty(named = "models", matches = "large")
     void largerScopesShowNoOverlap() {
-        exhaust("takeover GUARDED", new TakeoverModel(Takeover.GUARDED, 3, 2, 2).faults(2));
-        exhaust("healing STRICT", new TakeoverModel(Takeover.STRICT, 3, 2, 2).healing());
+        exhaust(new TakeoverModel(Takeover.GUARDED, 3, 2, 2).faults(2));
+        exhaust(new TakeoverModel(Takeover.STRICT, 3, 2, 2).healing());
     }
 
-    private static void exhaust(String what, TakeoverModel model) {
+    private static void exhaust(TakeoverModel model) {
         assertThat(model.findsViolation()).isFalse();
         assertThat(model.states()).isGreaterThan(1000);
-        LOG.warn("MODEL {} states={} depth={} violations=0", what, model.states(), model.depth());
     }
 
     @ParameterizedTest
@@ -51,7 +46,6 @@ class TakeoverModelTest {
         TakeoverModel model = broken(mutant);
 
         assertThat(model.findsViolation()).as("two holders with %s", mutant).isTrue();
-        LOG.warn("MODEL mutant {} caught after {} events", mutant, model.depth());
     }
 
     private static TakeoverModel broken(Mutant mutant) {

@@ -6,14 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.simulation.MutedLog;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Directed schedules with two faults in a row, at ttls from the shortest to the longest that may mix. */
+@ExtendWith(MutedLog.class)
 class DoubleFaultTest {
 
     private static final Resource LOCK = Resource.lock("lock");

@@ -7,13 +7,16 @@ import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelWitness;
+import io.camelredlock.core.simulation.MutedLog;
 import io.camelredlock.core.simulation.scenario.FailoverScene.Contender;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Directed schedules: for each rule of replicated nodes, the situation that needs it. The referee checks every event. */
+@ExtendWith(MutedLog.class)
 class FailoverTest {
 
     private static final long MILLI = 1_000_000;

@@ -3,21 +3,21 @@ package io.camelredlock.core.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.simulation.MutedLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Fencing tokens are in order whatever the wall clocks of the processes show (S-F1 to S-F6). {@code -Dfencing.acquisitions} is the
  * number of grants in each case.
  */
+@ExtendWith(MutedLog.class)
 class FencingOrderTest {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FencingOrderTest.class);
     private static final int ACQUISITIONS = Integer.getInteger("fencing.acquisitions", 10_000);
     private static final int CONTESTS = 4;
 
@@ -36,7 +36,6 @@ class FencingOrderTest {
         assertThat(contests)
                 .allSatisfy(contest -> assertThat(contest.outOfOrder()).isZero());
         int grants = contests.stream().mapToInt(FencingContest::grants).sum();
-        LOG.warn("FENCING nodes={} wallClocksOff={} grants={} outOfOrder=0", nodes, wallOff, grants);
         assertThat(grants).isGreaterThanOrEqualTo(ACQUISITIONS);
     }
 
@@ -47,7 +46,6 @@ class FencingOrderTest {
 
         int grants = contests.stream().mapToInt(FencingContest::grants).sum();
         int raised = contests.stream().mapToInt(FencingContest::raised).sum();
-        LOG.warn("FENCING nodes={} wallClocksOff={} grants={} secondRounds={}", nodes, wallOff, grants, raised);
         assertThat(raised).isLessThan(grants / 100);
         assertThat(contests)
                 .allSatisfy(contest -> assertThat(contest.outOfOrder()).isZero());

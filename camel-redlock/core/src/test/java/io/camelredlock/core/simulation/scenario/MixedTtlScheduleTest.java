@@ -8,10 +8,13 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.simulation.MutedLog;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Directed schedules for members with the shortest and the longest of the mixed ttls (S-N5). */
+@ExtendWith(MutedLog.class)
 class MixedTtlScheduleTest {
 
     private final ModelCluster cluster = new ModelCluster(1);

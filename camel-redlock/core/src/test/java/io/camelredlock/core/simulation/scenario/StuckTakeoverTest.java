@@ -10,10 +10,13 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.simulation.MutedLog;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A directed schedule in which the nodes of a takeover wait can extend its keys but cannot mint its token. */
+@ExtendWith(MutedLog.class)
 class StuckTakeoverTest {
 
     @Test

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.simulation.MutedLog;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Directed schedules that measure, in virtual time, how long a new holder waits with default options. */
+@ExtendWith(MutedLog.class)
 class WaitLengthTest {
 
     private final TakeoverScene scene = new TakeoverScene(10_000);
