@@ -54,6 +54,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "extendPeriod": getOrCreateConfiguration(target).setExtendPeriod(property(camelContext, java.lang.Long.class, value)); return true;
         case "healthcheckmode":
         case "healthCheckMode": getOrCreateConfiguration(target).setHealthCheckMode(property(camelContext, java.lang.String.class, value)); return true;
+        case "hostnameverifier":
+        case "hostnameVerifier": getOrCreateConfiguration(target).setHostnameVerifier(property(camelContext, javax.net.ssl.HostnameVerifier.class, value)); return true;
         case "keyprefix":
         case "keyPrefix": getOrCreateConfiguration(target).setKeyPrefix(property(camelContext, java.lang.String.class, value)); return true;
         case "lazystartproducer":
@@ -122,6 +124,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "extendPeriod": return java.lang.Long.class;
         case "healthcheckmode":
         case "healthCheckMode": return java.lang.String.class;
+        case "hostnameverifier":
+        case "hostnameVerifier": return javax.net.ssl.HostnameVerifier.class;
         case "keyprefix":
         case "keyPrefix": return java.lang.String.class;
         case "lazystartproducer":
@@ -191,6 +195,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "extendPeriod": return getOrCreateConfiguration(target).getExtendPeriod();
         case "healthcheckmode":
         case "healthCheckMode": return getOrCreateConfiguration(target).getHealthCheckMode();
+        case "hostnameverifier":
+        case "hostnameVerifier": return getOrCreateConfiguration(target).getHostnameVerifier();
         case "keyprefix":
         case "keyPrefix": return getOrCreateConfiguration(target).getKeyPrefix();
         case "lazystartproducer":

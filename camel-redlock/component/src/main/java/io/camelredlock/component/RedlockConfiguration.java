@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.monitor.HealthCheckMode;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.WireProtocol;
+import javax.net.ssl.HostnameVerifier;
 import org.apache.camel.spi.UriParam;
 import org.apache.camel.spi.UriParams;
 import org.apache.camel.support.jsse.SSLContextParameters;
@@ -55,6 +56,11 @@ public class RedlockConfiguration {
     @UriParam(description = "The TLS settings for rediss nodes. Defaults to those of the JVM.", label = "security")
     private @Nullable SSLContextParameters sslContextParameters;
 
+    @UriParam(
+            description = "A bean that replaces the check that the certificate of a rediss node matches its host name.",
+            label = "security")
+    private @Nullable HostnameVerifier hostnameVerifier;
+
     @UriParam(description = "The Redis database number.", label = "advanced", defaultValue = "0")
     private int database;
 
@@ -97,7 +103,7 @@ public class RedlockConfiguration {
 
     @UriParam(
             description =
-                    "The longest ttl of any lease, equal on all clients. Unset, clients with a ttl of 5 to 20 s can mix.",
+                    "The longest ttl of a lease. Defaults to ttl. If you set it, give all members the same value; if not, members with a ttl of 5 to 20 s can mix.",
             label = "advanced",
             javaType = "java.time.Duration")
     private @Nullable Long maxTtl;
@@ -110,7 +116,7 @@ public class RedlockConfiguration {
 
     @UriParam(
             description =
-                    "When a new holder waits out its predecessor: GUARDED (default) after lost data or clock steps, STRICT always, CLASSIC never.",
+                    "When a new holder waits until earlier leases have expired: GUARDED (default) after lost data or clock steps, STRICT always, CLASSIC never.",
             label = "advanced")
     private @Nullable Takeover takeover;
 
@@ -236,6 +242,14 @@ public class RedlockConfiguration {
 
     public void setSslContextParameters(@Nullable SSLContextParameters sslContextParameters) {
         this.sslContextParameters = sslContextParameters;
+    }
+
+    public @Nullable HostnameVerifier getHostnameVerifier() {
+        return hostnameVerifier;
+    }
+
+    public void setHostnameVerifier(@Nullable HostnameVerifier hostnameVerifier) {
+        this.hostnameVerifier = hostnameVerifier;
     }
 
     public int getDatabase() {

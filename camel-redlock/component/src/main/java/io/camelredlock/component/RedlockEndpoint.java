@@ -81,7 +81,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @UriParam(
             label = "producer",
-            description = "The time after which the engine stops extending the lock.",
+            description = "The time after which the engine stops extending the lock, even if the work still runs.",
             javaType = "java.time.Duration",
             defaultValue = "300000")
     private long maxHold = 300_000;

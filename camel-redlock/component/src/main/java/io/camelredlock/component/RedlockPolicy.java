@@ -52,7 +52,7 @@ public class RedlockPolicy implements Policy, LockSettings {
     private @Nullable Long timeout;
 
     @Metadata(
-            description = "The time after which the engine stops extending the lock.",
+            description = "The time after which the engine stops extending the lock, even if the work still runs.",
             javaType = "java.time.Duration",
             defaultValue = "300000")
     private long maxHold = 300_000;

@@ -55,6 +55,7 @@ public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
                 .database(settings.getDatabase())
                 .protocol(settings.getProtocol())
                 .keyPrefix(settings.getKeyPrefix())
+                .hostnameVerifier(settings.getHostnameVerifier())
                 .connectTimeout(Duration.ofMillis(settings.getConnectTimeout()));
         ifSet(settings.getPreviousNodes(), list -> options.previousNodes(list));
         ifSet(settings.getSentinelUsername(), options::sentinelUsername);

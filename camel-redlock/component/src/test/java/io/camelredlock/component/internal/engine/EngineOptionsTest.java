@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.HostnameVerifier;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.support.PluginHelper;
@@ -179,6 +180,22 @@ final class EngineOptionsTest {
                 .returns("secret", JedisOptions::sentinelPassword)
                 .returns(Duration.ofSeconds(5), JedisOptions::addressLag)
                 .returns(tokens, JedisOptions::credentialsProvider);
+    }
+
+    @Test
+    void passesOnlyANamedHostnameVerifier() {
+        HostnameVerifier verifier = (host, session) -> false;
+        context.getRegistry().bind("verifier", verifier);
+        context.build();
+        service.setNodes("rediss://r1:6379");
+        assertThat(options().connection().hostnameVerifier()).isNull();
+
+        PropertyBindingSupport.build()
+                .withMandatory(true)
+                .withRemoveParameters(false)
+                .bind(context, service, Map.of("hostnameVerifier", "#verifier"));
+
+        assertThat(options().connection().hostnameVerifier()).isSameAs(verifier);
     }
 
     @Test

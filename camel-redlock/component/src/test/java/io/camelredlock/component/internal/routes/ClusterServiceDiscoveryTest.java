@@ -7,14 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.jedis.WireProtocol;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
+import javax.net.ssl.HostnameVerifier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.main.Main;
 import org.apache.camel.main.MainHelper;
@@ -98,6 +102,23 @@ final class ClusterServiceDiscoveryTest {
                 .returns(300L, RedlockClusterService::getNodeTimeout)
                 .returns(tls, RedlockClusterService::getSslContextParameters)
                 .returns("detailsOnly", RedlockClusterService::getHealthCheckMode);
+    }
+
+    @Test
+    void serviceAndComponentTakeAHostnameVerifier() throws Exception {
+        HostnameVerifier verifier = (host, session) -> false;
+        main.bind("verifier", verifier);
+
+        CamelContext context = started(Map.of(
+                "camel.cluster.redlock.nodes", dead(1),
+                "camel.cluster.redlock.hostname-verifier", "#verifier",
+                "camel.component.redlock.hostname-verifier", "#bean:verifier"));
+
+        assertThat(List.of(
+                        serviceOf(context).getConfiguration(),
+                        context.getComponent("redlock", RedlockComponent.class).getConfiguration()))
+                .extracting(RedlockConfiguration::getHostnameVerifier)
+                .containsExactly(verifier, verifier);
     }
 
     @Test
