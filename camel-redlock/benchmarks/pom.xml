@@ -17,7 +17,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <exec-plugin.version>3.6.2</exec-plugin.version>
 
-    <!-- Which ones run, by their class names, and whether for a "quick" look only. -->
+    <!-- The class names of the benchmarks to run. The word "quick" shortens them. -->
     <benchmarks>all</benchmarks>
   </properties>
 

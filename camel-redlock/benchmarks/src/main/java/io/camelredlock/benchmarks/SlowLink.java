@@ -23,16 +23,15 @@ final class SlowLink {
                 NodeLinks links = nodes.links()) {
             links.delay(EACH_WAY);
             for (ClientProcess client : ClientProcess.enginesAndNodeRedlock()) {
-                try (client) {
-                    client.connect(links.addresses()).race(MANY, lap, PAUSE);
-                    double many = client.race(MANY, lap, PAUSE).acquireMicros();
-                    double one = client.race(1, lap, PAUSE).acquireMicros();
-                    report.add(new Row()
-                            .with("client", client.name())
-                            .with("oneCallerUs", one)
-                            .with("manyCallersUs", many)
-                            .with("times", many / one));
-                }
+                client.connect(links.addresses()).race(MANY, lap, PAUSE);
+                double many = client.race(MANY, lap, PAUSE).acquireMicros();
+                double one = client.race(1, lap, PAUSE).acquireMicros();
+                report.add(new Row()
+                        .with("client", client.name())
+                        .with("oneCallerUs", one)
+                        .with("manyCallersUs", many)
+                        .with("times", many / one));
+                client.close();
             }
         }
         report.print();

@@ -59,7 +59,7 @@ class GivenNodesIT {
     }
 
     @Test
-    void theirProcessesCannotBeHarmedButClientsCanBeCutOff() {
+    void refusesProcessFaultsButCanCutOffClients() {
         try (RedisNodes given = RedisNodes.builder().nodes(1).proxied().start()) {
             assertThatExceptionOfType(NotPossibleHereException.class)
                     .isThrownBy(() -> given.get(0).freeze())
@@ -71,7 +71,7 @@ class GivenNodesIT {
     }
 
     @Test
-    void tooFewNodesOrArgumentsOfOnesOwnAreNotPossible() {
+    void refusesTooFewNodesAndOwnServerArguments() {
         assertThatExceptionOfType(NotPossibleHereException.class)
                 .isThrownBy(() -> RedisNodes.start(3))
                 .withMessage("3 nodes are needed, but redis.nodes names only 2");

@@ -21,7 +21,7 @@ import org.awaitility.core.ConditionFactory;
 final class MemberProcesses implements AutoCloseable {
 
     static final List<String> NAMES = List.of("A", "B", "C");
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Map<String, JvmProcess> processes = new HashMap<>();
     private final Recording recording;
@@ -35,7 +35,7 @@ final class MemberProcesses implements AutoCloseable {
     }
 
     static ConditionFactory await(String event) {
-        return Awaitility.await(event).atMost(PATIENCE).pollInterval(Duration.ofMillis(20));
+        return Awaitility.await(event).atMost(TIMEOUT).pollInterval(Duration.ofMillis(20));
     }
 
     void start(List<String> names) {

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /** Starts the worker JVMs and reads their output. Not thread-safe. */
 final class Workers implements AutoCloseable {
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final Servers.Addresses servers;
     private final List<JvmProcess> processes = new ArrayList<>();
@@ -40,9 +40,9 @@ final class Workers implements AutoCloseable {
     void awaitLines(int count, Predicate<String> kind) throws InterruptedException {
         int left = count;
         while (left > 0) {
-            String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            String line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (line == null) {
-                throw new IllegalStateException("the workers printed nothing for " + PATIENCE_SECONDS + " s");
+                throw new IllegalStateException("the workers printed nothing for " + TIMEOUT_SECONDS + " s");
             }
             if (!line.equals("READY")) {
                 System.out.println(line);

@@ -35,26 +35,17 @@ public final class InlineSerialExecutor {
 
     /** Runs the task now, or, if a task is running, right after those before it. Tasks must be short and never block. */
     public void run(Runnable task) {
-        if (tasks.isEmpty() && waiting.compareAndSet(0, 1)) {
-            drain(task);
-            return;
-        }
         tasks.add(task);
         if (waiting.getAndIncrement() == 0) {
-            drain(tasks.remove());
+            do {
+                runGuarded(tasks.remove());
+            } while (waiting.decrementAndGet() > 0);
         }
     }
 
     /** Starts asynchronous steps in this executor. If the start throws, the result fails. */
     public <T> CompletableFuture<T> compose(Supplier<CompletableFuture<T>> steps) {
         return CompletableFuture.supplyAsync(steps, this::run).thenCompose(result -> result);
-    }
-
-    private void drain(Runnable first) {
-        runGuarded(first);
-        while (waiting.decrementAndGet() > 0) {
-            runGuarded(tasks.remove());
-        }
     }
 
     private void runGuarded(Runnable task) {

@@ -83,7 +83,7 @@ public final class LeaseState {
         fences = minted;
     }
 
-    /** The ttl of the latest round, with its drift allowance. */
+    /** The ttl of the latest round, with its drift margin. */
     Validity validity() {
         return validity;
     }

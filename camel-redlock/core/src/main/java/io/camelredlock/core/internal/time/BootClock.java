@@ -3,6 +3,8 @@ package io.camelredlock.core.internal.time;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +36,6 @@ public interface BootClock {
     final class Uptime implements BootClock {
 
         private static final Logger LOG = LoggerFactory.getLogger(Uptime.class);
-        private static final long CENTISECOND_NANOS = 10_000_000;
 
         private final RandomAccessFile file;
         private final byte[] text = new byte[64];
@@ -72,25 +73,8 @@ public interface BootClock {
 
         private long read() throws IOException {
             file.seek(0);
-            return centiseconds(file.read(text)) * CENTISECOND_NANOS;
-        }
-
-        /** Parses the first number without its decimal point, and allocates nothing. */
-        private long centiseconds(int length) {
-            long value = 0;
-            for (int i = 0; i < length && text[i] != ' '; i++) {
-                if (text[i] != '.') {
-                    value = 10 * value + digit(text[i]);
-                }
-            }
-            return value;
-        }
-
-        private static int digit(byte letter) {
-            if (letter < '0' || letter > '9') {
-                throw new NumberFormatException("no digit: " + letter);
-            }
-            return letter - '0';
+            String line = new String(text, 0, Math.max(0, file.read(text)), StandardCharsets.US_ASCII);
+            return new BigDecimal(line.split(" ", 2)[0]).movePointRight(9).longValue();
         }
     }
 }

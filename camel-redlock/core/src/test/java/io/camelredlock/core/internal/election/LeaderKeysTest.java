@@ -35,7 +35,7 @@ class LeaderKeysTest {
     }
 
     @Test
-    void theKeysOfALeaderAreNeverShortOfTheirTime() {
+    void leaderKeysOutliveTheLeadership() {
         LeaderElection election = start(a);
         cluster.pass(MOMENT);
         Duration least = TTL.minus(TTL.dividedBy(4)).minus(MOMENT); // one period of extension

@@ -78,7 +78,7 @@ class StepDownMarginTest {
     }
 
     @Test
-    void theTermIsOverForGoodAndTheMemberCompetesAgain() {
+    void endsTheTermForGoodAndCompetesAgain() {
         long token = election.fencingToken().orElseThrow();
         pauseBeyondTheMargin();
 

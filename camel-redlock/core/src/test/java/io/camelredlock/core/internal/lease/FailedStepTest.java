@@ -91,7 +91,7 @@ class FailedStepTest {
     }
 
     @Test
-    void aLeaseIsExtendedAndHealedAsBefore() {
+    void extendsAndHealsAfterAFailedStep() {
         for (int reading = 1; reading < READINGS; reading++) {
             Lease lease = hold();
             cluster.servers().get(2).delete(Resource.lock("orders"));

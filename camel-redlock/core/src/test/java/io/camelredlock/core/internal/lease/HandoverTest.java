@@ -47,12 +47,12 @@ class HandoverTest {
     }
 
     @Test
-    void anyHeaderCanCarryIt() {
+    void usesOnlyCharactersThatAnyHeaderCanCarry() {
         assertThat(HANDOVER.encode()).matches("[A-Za-z0-9._-]+").hasSizeLessThan(500);
     }
 
     @Test
-    void itsDescriptionHasNoToken() {
+    void toStringHidesTheTokens() {
         assertThat(HANDOVER.toString())
                 .contains("orders")
                 .doesNotContain(FIRST.value())
@@ -61,7 +61,7 @@ class HandoverTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "true", "redlock2.AAAA", "REDLOCK1.AAAA"})
-    void somethingElseIsRefusedWithoutRepeatingIt(String text) {
+    void refusesOtherTextWithoutQuotingIt(String text) {
         assertThatThrownBy(() -> Handover.decode(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("this is no hand-over string: those begin with redlock1.");

@@ -62,7 +62,7 @@ class MinorityLossTest {
     }
 
     @Test
-    void aNodeThatRefusedAtFirstHasTheLockSoonToo() {
+    void healsANodeThatRefusedTheAcquisition() {
         Member member = cluster.member("a");
         Resource orders = Resource.lock("orders");
         cluster.servers().get(2).takeBy("rival", orders, Duration.ofMillis(10)); // the rival gives up at once

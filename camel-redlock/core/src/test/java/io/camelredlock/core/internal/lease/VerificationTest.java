@@ -62,7 +62,7 @@ class VerificationTest {
     }
 
     @Test
-    void itDetectsAPauseOfAllLocalClocks() {
+    void detectsAPauseThatStoppedAllLocalClocks() {
         lease.addListener((lost, loss) -> losses.add(loss));
         // as if this machine had stood still for a minute, all its clocks included
         cluster.servers().forEach(server -> server.stepClock(Duration.ofMinutes(1)));
@@ -86,7 +86,7 @@ class VerificationTest {
     }
 
     @Test
-    void silenceProvesNothing() {
+    void silentNodesGiveTheVerdictUnknown() {
         a.link(0).freeze();
         a.link(1).freeze();
         a.link(2).down(true);

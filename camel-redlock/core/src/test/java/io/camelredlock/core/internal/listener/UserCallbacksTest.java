@@ -80,7 +80,7 @@ class UserCallbacksTest {
     }
 
     @Test
-    void anAdoptedLeaseNobodyWaitsForIsGivenBack() {
+    void releasesAnAdoptedLeaseThatNobodyWaitsFor() {
         Lease given =
                 cluster.await(redlock.acquireAsync(redlock.request("orders"))).orElseThrow();
         String handover = cluster.await(given.handoverAsync(Duration.ofSeconds(3)));

@@ -98,7 +98,7 @@ class WrongClockTest {
 
     @ParameterizedTest
     @EnumSource(Takeover.class)
-    void aFirstGrantDoesNotSpreadTheWrongTime(Takeover takeover) {
+    void keepsAWrongNodeClockOutOfTheFirstToken(Takeover takeover) {
         ModelCluster fresh = new ModelCluster(3, takeover);
         fresh.servers().forEach(server -> server.longest(TTL));
         fresh.servers().get(0).stepClock(HALF_A_DAY);
@@ -187,7 +187,7 @@ class WrongClockTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void halfOfTheClocksAreNoOutliers(int nodes) {
+    void treatsNoClockAsWrongIfHalfDisagree(int nodes) {
         ModelCluster even = new ModelCluster(nodes);
         even.servers().subList(0, (nodes + 1) / 2).forEach(server -> server.stepClock(HALF_A_DAY));
         Member member = even.member("a");

@@ -138,7 +138,7 @@ class FailingThreadsTest {
     }
 
     @Test
-    void aStopWithdrawsAGainThatWaitsForAThread() {
+    void stopCancelsAGainedCallThatWaitsForAThread() {
         LeaderElection election = election(engine(clock, task -> {
             refuseIfExhausted();
             task.run();

@@ -86,7 +86,7 @@ class JdkSchedulerTest {
     }
 
     @Test
-    void aLateCancellationLeavesTheOtherTimersOfItsMillisecondAlone() {
+    void aLateCancellationLeavesOtherTimersAlone() {
         onTimerThread(() -> IntStream.range(0, TIMERS).forEach(i -> {
             Timer cancelled = scheduler.schedule(() -> fired.add(-1), 3 * LONG);
             scheduler.schedule(() -> fired.add(i), 3 * LONG);

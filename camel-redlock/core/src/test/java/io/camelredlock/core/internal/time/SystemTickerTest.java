@@ -42,7 +42,7 @@ class SystemTickerTest {
     }
 
     @Test
-    void theCheapReadingIsNeverAhead() {
+    void nanosNotAheadNeverExceedsNanos() {
         long before = ticker.nanos();
         suspended.set(Duration.ofHours(1).toNanos());
 
@@ -71,7 +71,7 @@ class SystemTickerTest {
     }
 
     @Test
-    void aPossibleStepDoesNotCountAsPassedTime() {
+    void aWallClockStepDoesNotCountAsPassedTime() {
         PassedTime passed = new PassedTime(ticker);
         long before = passed.notBehind();
 

@@ -45,7 +45,7 @@ public class Fixture implements AutoCloseable {
     static final Duration BRIEF = Duration.ofMillis(1200);
 
     /** The timeout for expected events. It is generous because machines are busy. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RedisNodes nodes;
     private final List<RedisNode> answering;
@@ -60,7 +60,7 @@ public class Fixture implements AutoCloseable {
     }
 
     public static ConditionFactory await() {
-        return Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
+        return Awaitility.await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
     }
 
     RedisNodes nodes() {
@@ -180,7 +180,7 @@ public class Fixture implements AutoCloseable {
     /** Waits for the result of another thread. */
     public static <T> T outcome(Future<T> future) {
         try {
-            return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (Exception failed) {
             throw new AssertionError("the other thread failed or did not finish", failed);
         }

@@ -42,7 +42,7 @@ public interface LockViewContract extends Contract {
         assertThat(Fixture.outcome(refused)).isFalse();
         Future<Boolean> foreign = setting().elsewhere(() -> {
             assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
-            return lock.tryLock(Fixture.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return lock.tryLock(Fixture.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         });
         lock.unlock();
 

@@ -28,7 +28,7 @@ public interface WaitingContract extends Contract {
     }
 
     private static LeaseRequest patient(Redlock redlock) {
-        return redlock.request("orders").timeout(Fixture.PATIENCE);
+        return redlock.request("orders").timeout(Fixture.TIMEOUT);
     }
 
     private Lease holder() {
@@ -102,7 +102,7 @@ public interface WaitingContract extends Contract {
         assertThat(other.acquire(other.request("orders").timeout(Duration.ofMillis(200))))
                 .isEmpty();
 
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(Duration.ofMillis(200), Fixture.PATIENCE);
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(Duration.ofMillis(200), Fixture.TIMEOUT);
     }
 
     @Test
