@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example must be able to fail. More runs: {@code -Dfailover.broken.runs=10}. */
+@Tag("slow")
 class BrokenSafetyIT {
 
     private static final Pattern OVERLAPS = Pattern.compile("\"overlaps\":(\\d+)");
