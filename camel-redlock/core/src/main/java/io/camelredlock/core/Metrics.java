@@ -5,7 +5,8 @@ package io.camelredlock.core;
  * Receives the measurements of an engine. Override the methods that you need.
  *
  * <p>The engine calls them concurrently on its own threads, so they must be thread-safe and fast. It logs the first
- * exception and ignores the rest. For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()} and {@link
+ * exception and ignores the rest. For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()},
+ * {@link Redlock#takeoverDelay()} and {@link
  * LeaderElection#isLeader()}.
  */
 public interface Metrics {
@@ -45,6 +46,9 @@ public interface Metrics {
      * @param nanos from the grant to the end of the wait
      */
     default void takeoverWait(boolean held, long nanos) {}
+
+    /** A caller got a {@link TakeoverPendingException}, because the takeover wait was longer than its timeout. */
+    default void takeoverPending(TakeoverCause cause) {}
 
     /** A lease or leadership was lost. */
     default void lost(Loss.Reason reason) {}

@@ -30,7 +30,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.UnaryOperator;
 
 /**
- * The engine: locks and leader elections on independent Redis masters, by the Redlock algorithm.
+ * The engine: locks and leader elections by the Redlock algorithm. A node is one Redis server, or the present master of a
+ * replicated Redis.
  *
  * <p>An acquisition returns a lease, or empty if somebody else holds the lock, or throws {@link
  * QuorumUnreachableException} if that is unknown. The engine connects in the background, so nodes may be down at any
@@ -40,9 +41,7 @@ public final class Redlock implements AutoCloseable {
 
     private final RedlockOptions options;
     private final Runnable whenClosed;
-    private final Timers timers;
     private final UserCallbacks callbacks;
-    private final NodeTrust trust;
     private final NodeGroup group;
     private final Leases leases;
     private final LockRegistry registry;
@@ -59,16 +58,15 @@ public final class Redlock implements AutoCloseable {
     public Redlock(NodeLists nodes, RedlockOptions options, Environment environment) {
         this.options = options.withUniqueMemberId();
         whenClosed = environment.whenClosed();
-        timers = new Timers(environment);
+        Timers timers = new Timers(environment);
         callbacks = new UserCallbacks(environment.callbacks(), timers);
-        trust = new NodeTrust(nodes, options(), environment.ticker());
+        NodeTrust trust = new NodeTrust(nodes, options(), environment.ticker());
         group = new NodeGroup(nodes, options(), trust, timers, environment);
-        leases = new Leases(group, trust, timers, callbacks, options());
-        registry = new LockRegistry(group, trust, timers, leases, options());
+        leases = new Leases(group, callbacks);
+        registry = new LockRegistry(group, leases);
         threadHolds = new ThreadHolds(timers, options.extendPeriod());
-        membership = new Membership(group, timers, options(), callbacks, registry.notifications());
-        shutdown = new Shutdown(
-                LeaderElection::close, () -> CompletableFuture.allOf(membership.close(), registry.close()));
+        membership = new Membership(group, callbacks, registry.notifications());
+        shutdown = new Shutdown(() -> CompletableFuture.allOf(membership.close(), registry.close()));
         group.all().forEach(node -> node.start(registry.notifications()));
     }
 
@@ -83,7 +81,7 @@ public final class Redlock implements AutoCloseable {
     }
 
     /**
-     * Makes exactly one attempt.
+     * Tries once. Only if contenders split the votes does it try again, for at most two node timeouts.
      *
      * @return the lease, or empty if somebody else holds one of the resources
      * @throws QuorumUnreachableException if too few nodes answered
@@ -111,11 +109,14 @@ public final class Redlock implements AutoCloseable {
             return Waiting.interruptiblyOn(acquisition.result()).map(lease -> lease);
         } catch (InterruptedException interrupted) {
             acquisition.abort();
+            // An attempt under way may still take the keys, and would turn away whoever tries next. It has at most four
+            // rounds.
+            Waiting.atMost(options.nodeTimeout().multipliedBy(4), acquisition.idle());
             throw interrupted;
         }
     }
 
-    /** Asynchronous {@link #acquire}. Cancelling the future ends the attempts and leaves no key behind. */
+    /** Asynchronous {@link #acquire}. Cancelling the future ends the attempts, and the engine then removes their keys. */
     public CompletableFuture<Optional<Lease>> acquireAsync(LeaseRequest request) {
         return acquireAsync(request, callbacks.executor());
     }
@@ -196,7 +197,7 @@ public final class Redlock implements AutoCloseable {
         Resource leadership = Resource.leadership(namespace);
         group.check(leadership);
         ElectionEvents events = new ElectionEvents(listener, callbacks.newQueue(leadership));
-        return shutdown.include(new LeaderElection(registry, timers, options, namespace, events));
+        return shutdown.include(new LeaderElection(registry, group.timers(), options, namespace, events));
     }
 
     /** Returns the list of the cluster's members, which this engine can join and watch. */
@@ -216,17 +217,22 @@ public final class Redlock implements AutoCloseable {
 
     /** Returns the state of each node, in the configured order. */
     public List<NodeReport> nodes() {
-        return trust.histories().report();
+        return group.trust().histories().report();
+    }
+
+    /** Returns the takeover wait of a lock that is requested now; empty if there is none, or if no quorum of nodes votes. */
+    public Optional<TakeoverDelay> takeoverDelay() {
+        return group.trust().histories().delay();
     }
 
     /** Returns whether a quorum of nodes can vote. While the node list changes, both lists need one. */
     public boolean hasQuorum() {
-        return group.quorum().isReachedBy(trust.histories().voting());
+        return group.quorum().isReachedBy(group.trust().histories().voting());
     }
 
     /** Returns {@code ok} for each node that votes, and the reason for each that does not. */
     public Map<String, String> nodeConditions() {
-        return trust.histories().conditions();
+        return group.trust().histories().conditions();
     }
 
     /**
@@ -269,12 +275,12 @@ public final class Redlock implements AutoCloseable {
      * @throws QuorumUnreachableException if too few nodes answered; the remaining keys block the lock until they expire
      */
     public ForcedRelease forceRelease(Resource resource) {
-        return Waiting.on(new ForceReleaseRound(group, options, resource).run());
+        return Waiting.on(new ForceReleaseRound(group, resource).run());
     }
 
     /** Asynchronous {@link #forceRelease}. The stage fails with the same exceptions. */
     public CompletionStage<ForcedRelease> forceReleaseAsync(Resource resource) {
-        return callbacks.deliver(new ForceReleaseRound(group, options, resource).run());
+        return callbacks.deliver(new ForceReleaseRound(group, resource).run());
     }
 
     /** Cancels acquisitions, releases all leases and disconnects, within a few node timeouts. Idempotent. */

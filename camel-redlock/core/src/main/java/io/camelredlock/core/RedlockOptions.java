@@ -183,6 +183,14 @@ public record RedlockOptions(
         return mixedTtl ? LONGEST_MIXED_TTL : longer(maxTtl, previousMaxTtl);
     }
 
+    /**
+     * The longest time for which any member can hold a lease without hearing from a node: {@link #longestMaxTtl} plus {@link #drift}.
+     * A takeover wait lasts so long.
+     */
+    public Duration longestHold() {
+        return longestMaxTtl().plus(drift());
+    }
+
     /** The shorter of {@code maxTtl} and {@code previousMaxTtl}: the longest ttl that this member may use. */
     public Duration shortestMaxTtl() {
         return maxTtl.compareTo(previousMaxTtl) < 0 ? maxTtl : previousMaxTtl;

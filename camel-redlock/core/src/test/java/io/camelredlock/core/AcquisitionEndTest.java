@@ -3,7 +3,6 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import java.time.Duration;
@@ -91,7 +90,7 @@ class AcquisitionEndTest {
         ModelCluster strict = new ModelCluster(3, Takeover.STRICT);
         Member waiter = strict.member("waiter");
         Member other = strict.member("other");
-        Duration takeover = Margins.longestHold(waiter.redlock().options());
+        Duration takeover = waiter.redlock().options().longestHold();
         Lease held = strict.await(
                         waiter.redlock().acquireAsync(waiter.redlock().request("orders")), takeover.plus(SECOND))
                 .orElseThrow();

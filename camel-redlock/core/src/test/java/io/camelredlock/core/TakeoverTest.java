@@ -105,7 +105,7 @@ class TakeoverTest {
                 .isInstanceOfSatisfying(
                         TakeoverPendingException.class,
                         pending -> assertThat(pending.remaining()).isBetween(WAIT.minusMillis(10), WAIT))
-                .hasMessageContaining("node-1: its data has no valid marker yet");
+                .hasMessageContaining("Nodes node-1, node-2: Redis is new");
         assertThat(keys()).isZero();
     }
 
@@ -116,7 +116,7 @@ class TakeoverTest {
         cluster.pass(Duration.ofMillis(5));
         assertThat(cluster.awaitFailure(contend(b, Duration.ZERO)))
                 .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("its data is too new to rule out a previous holder");
+                .hasMessageContaining("Redis is new or has just lost its data");
         cluster.pass(WAIT);
 
         assertThat(cluster.tryAcquire(b, "orders")).isPresent();
@@ -130,7 +130,7 @@ class TakeoverTest {
 
         assertThat(cluster.awaitFailure(contend(b, Duration.ZERO)))
                 .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("a key vanished there before its time");
+                .hasMessageContaining("the key of a lock vanished before its time");
         cluster.pass(Duration.ofMillis(10));
         assertThat(cluster.awaitFailure(contend(cluster.member("c"), Duration.ZERO)))
                 .as("a release does not erase the evidence")
@@ -153,7 +153,7 @@ class TakeoverTest {
 
         assertThat(cluster.awaitFailure(contend(b, Duration.ZERO)))
                 .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("its clock stepped");
+                .hasMessageContaining("the clock of Redis stepped");
     }
 
     @Test

@@ -2,7 +2,6 @@
 package io.camelredlock.core.model;
 
 import io.camelredlock.core.Incarnation;
-import io.camelredlock.core.internal.takeover.Incarnations;
 
 /** One client's view of a server's marker (S-T2, S-M3). It caches its results, which saves the simulation much time. */
 final class ModelMarker {
@@ -25,10 +24,10 @@ final class ModelMarker {
 
     /** Whether the marker is missing or belongs to other data. */
     boolean needsWriting(Incarnation incarnation) {
-        if (incarnation.equals(valid) || Incarnations.isMarked(incarnation)) {
+        if (incarnation.equals(valid) || incarnation.isMarked()) {
             valid = incarnation;
             return false;
         }
-        return Incarnations.isKnown(incarnation);
+        return incarnation.isKnown();
     }
 }

@@ -3,7 +3,6 @@ package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.simulation.Figures.Figure;
@@ -32,7 +31,7 @@ final class ClockSteps {
         this.world = world;
         this.random = world.random();
         this.options = options;
-        this.windowNanos = Margins.longestHold(options).toNanos();
+        this.windowNanos = options.longestHold().toNanos();
     }
 
     /** The time until a process may start. One that starts right after a step cannot detect it. */

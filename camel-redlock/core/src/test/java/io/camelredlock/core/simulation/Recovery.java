@@ -4,7 +4,6 @@ package io.camelredlock.core.simulation;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
@@ -38,7 +37,7 @@ final class Recovery {
     /** A delayed message or a paused process can be 3 ttl late, and its keys last for {@code maxTtl}. A takeover wait may follow. */
     static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
-        Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : Margins.longestHold(options);
+        Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : options.longestHold();
         Duration lag = topology == ModelGroup.Kind.ADDRESS
                 ? options.longestMaxTtl().plus(ModelGroup.ADDRESS_LAG)
                 : Duration.ZERO;

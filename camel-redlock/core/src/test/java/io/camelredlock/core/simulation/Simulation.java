@@ -5,7 +5,6 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.Routes;
@@ -87,8 +86,7 @@ final class Simulation {
         world = new SimulatedClient.World(time, random, servers, referee, figures, post, answers, extras);
         steps = new ClockSteps(world, options);
         faults = new Faults(new Faults.Scope(takeover, nodesForget, clocksStep), world, steps);
-        doubleFaults =
-                new DoubleFaults(world, clients, faults, clocksStep ? steps : null, Margins.longestHold(options));
+        doubleFaults = new DoubleFaults(world, clients, faults, clocksStep ? steps : null, options.longestHold());
         extraFaults = new ExtraFaults(world, extraRandom, clients, ttl);
         wallOffMillis = drawWallOffMillis();
     }
@@ -125,7 +123,7 @@ final class Simulation {
         servers.forEach(server -> server.longest(options.maxTtl()));
         extraFaults.begin(clocksStep);
         if (topology != null) {
-            failovers = new Failovers(world, topology, clients, Margins.longestHold(options));
+            failovers = new Failovers(world, topology, clients, options.longestHold());
             failovers.begin();
         }
         int count = 2 + random.nextInt(3);

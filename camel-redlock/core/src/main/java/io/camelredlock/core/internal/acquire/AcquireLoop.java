@@ -6,8 +6,10 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
+import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.Timers;
 import java.util.Optional;
@@ -28,6 +30,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
     private final Function<Caller, CompletableFuture<AttemptResult>> attempt;
     private final InlineSerialExecutor serial = new InlineSerialExecutor(this::fail);
     private final CompletableFuture<Optional<HeldLease>> result = new CompletableFuture<>();
+    private final InFlight running = new InFlight();
     private final Caller caller;
     private final Alarm retry;
     private final Alarm timeout;
@@ -37,14 +40,13 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
     private @Nullable AttemptResult last;
 
     AcquireLoop(
-            Timers timers,
+            NodeGroup nodes,
             ReleaseNotifications notifications,
-            RetryPlan plan,
             LeaseRequest request,
             Function<Caller, CompletableFuture<AttemptResult>> attempt) {
-        this.timers = timers;
+        this.timers = nodes.timers();
         this.notifications = notifications;
-        this.plan = plan;
+        this.plan = new RetryPlan(nodes);
         this.request = request;
         this.attempt = attempt;
         this.caller = new Caller(
@@ -69,7 +71,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
             return;
         }
         serial.run(() -> {
-            // If the time is up, the timer ends the loop. Otherwise a crowd would end each other on one stack.
+            // A waiter whose time is up is left to its timer, which makes its last attempt.
             Runnable turn = () -> serial.run(() -> {
                 if (nanosLeft() > 0) {
                     attempt();
@@ -92,8 +94,18 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
 
     /** Cancels, and releases the lease if the loop has just won it. */
     public void abort() {
-        result.thenAccept(lease -> lease.ifPresent(HeldLease::giveBack));
+        result.thenAccept(lease -> lease.ifPresent(this::giveBack));
         cancel();
+    }
+
+    /** After {@link #abort}, completes when the last attempt has ended and its lease, if it won one, is released. */
+    public CompletableFuture<Void> idle() {
+        return serial.compose(running::idle);
+    }
+
+    private void giveBack(HeldLease lease) {
+        running.started();
+        lease.giveBack().whenComplete((release, failure) -> running.ended());
     }
 
     @Override
@@ -134,6 +146,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
         attempts++;
         plan.attemptStarted();
         retry.cancel();
+        running.started();
         attempt.apply(caller)
                 .whenComplete((outcome, failure) -> serial.run(() -> {
                     if (failure == null) {
@@ -141,6 +154,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
                     } else {
                         fail(failure);
                     }
+                    running.ended();
                 }));
     }
 
@@ -150,7 +164,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
         if (outcome.lease() != null || result.isDone()) {
             finish(outcome.lease(), null);
         } else if (outcome.pending() != null || isSingle() || isOutOfAttempts() || nanosLeft() <= 0) {
-            finish(null, outcome.failure(request));
+            giveUp(outcome);
         } else {
             watchTimeout();
             subscribe();
@@ -189,7 +203,16 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
         } else if (last == null) {
             attempt(); // a waiter whose turn never came must still find out whether somebody holds the lock
         } else if (!attempting) { // a running attempt ends soon, and its outcome counts
-            finish(null, last.failure(request));
+            giveUp(last);
+        }
+    }
+
+    private void giveUp(AttemptResult outcome) {
+        long pause = plan.afterLastAttempt(outcome);
+        if (pause == RetryPlan.UNCHANGED) {
+            finish(null, outcome.failure(request));
+        } else {
+            timeout.set(pause, this::attempt); // Notifications move the other alarm, and could postpone the end.
         }
     }
 
@@ -203,7 +226,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
         boolean isDelivered =
                 failure == null ? result.complete(Optional.ofNullable(lease)) : result.completeExceptionally(failure);
         if (!isDelivered && lease != null) {
-            lease.giveBack();
+            giveBack(lease);
         }
         if (subscribed) {
             subscribed = false;

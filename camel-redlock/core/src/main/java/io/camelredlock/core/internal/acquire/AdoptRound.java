@@ -14,6 +14,7 @@ import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.lease.Handover;
 import io.camelredlock.core.internal.lease.HeldLease;
+import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.lease.Losses;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
@@ -45,12 +46,12 @@ final class AdoptRound implements Round.Course {
     private final GrantedNodes grants;
     private final BitSet full = new BitSet();
 
-    AdoptRound(NodeGroup nodes, NodeTrust trust, Handover handover, LeaseRequest request, GrantedNodes grants) {
+    AdoptRound(NodeGroup nodes, Leases leases, Handover handover, Caller caller) {
         this.nodes = nodes;
-        this.trust = trust;
+        this.trust = nodes.trust();
         this.handover = handover;
-        this.request = request;
-        this.grants = grants;
+        this.request = caller.request();
+        this.grants = new GrantedNodes(nodes, leases, caller);
         for (int node = 0; node < nodes.size(); node++) {
             full.set(node, share(node).isFull());
             grants.inherit(node, share(node).tokens());
@@ -94,9 +95,9 @@ final class AdoptRound implements Round.Course {
         if (!mayRetry || ties == RETRIES || !mayWin || grants.isQuorum() || !isContested(grants.votes())) {
             throw failure(ties > 0);
         }
-        grants.sendWhereGranted(node -> {
+        grants.mayHaveGranted().stream().forEach(node -> {
             List<Token> given = share(node).tokens();
-            return swap(List.of(grants.token()), given.get(given.size() - 1), proposals);
+            nodes.send(node, swap(List.of(grants.token()), given.get(given.size() - 1), proposals));
         });
         return Optional.empty();
     }

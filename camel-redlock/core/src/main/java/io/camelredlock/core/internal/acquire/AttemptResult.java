@@ -41,6 +41,11 @@ public record AttemptResult(
         return !isAnswered() || quorum.isReachedBy(votes.granted());
     }
 
+    /** Whether the nodes named no common holder. Contenders may then have split the votes, so that none of them got the lock. */
+    boolean isSplit() {
+        return pending == null && !isInconclusive() && holder() == null;
+    }
+
     /** The exception for a caller that gives up after this attempt; null if somebody else holds the lock. */
     @Nullable
     RedlockException failure(LeaseRequest request) {

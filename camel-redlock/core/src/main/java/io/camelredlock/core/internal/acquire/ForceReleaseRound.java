@@ -4,7 +4,6 @@ package io.camelredlock.core.internal.acquire;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.ForcedRelease;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Removes the grants of one resource from every node that answers (S-R6). It first inspects the grants and then removes only
  * those, so that a command that arrives late cannot remove the next holder.
  */
-public record ForceReleaseRound(NodeGroup nodes, RedlockOptions options, Resource resource) {
+public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForceReleaseRound.class);
 
@@ -35,7 +34,8 @@ public record ForceReleaseRound(NodeGroup nodes, RedlockOptions options, Resourc
     }
 
     private CompletableFuture<Votes> ask(Verb verb, List<Token> grants) {
-        Command command = nodes.command(verb, List.of(resource), grants, options.ttl(), List.of());
+        Command command =
+                nodes.command(verb, List.of(resource), grants, nodes.options().ttl(), List.of());
         return new Round(nodes, new InlineSerialExecutor(), new AllNodes(verb)).ask(node -> command);
     }
 
@@ -59,7 +59,7 @@ public record ForceReleaseRound(NodeGroup nodes, RedlockOptions options, Resourc
             LOG.warn(
                     "{} released by force on {}: removed the grant of {}; {}",
                     resource,
-                    options.memberId(),
+                    nodes.options().memberId(),
                     members.isEmpty() ? "an unnamed holder" : String.join(", ", members),
                     removed.votes());
         }

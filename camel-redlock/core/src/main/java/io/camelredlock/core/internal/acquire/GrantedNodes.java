@@ -17,7 +17,6 @@ import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.takeover.Incarnations;
 import io.camelredlock.core.internal.time.Timers;
 import java.util.BitSet;
 import java.util.List;
@@ -53,10 +52,10 @@ final class GrantedNodes {
     private @Nullable HeldLease lease;
     private boolean held;
 
-    GrantedNodes(NodeGroup nodes, NodeTrust trust, Timers timers, Leases leases, Caller caller) {
+    GrantedNodes(NodeGroup nodes, Leases leases, Caller caller) {
         this.nodes = nodes;
-        this.trust = trust;
-        this.timers = timers;
+        this.trust = nodes.trust();
+        this.timers = nodes.timers();
         this.leases = leases;
         this.request = caller.request();
         this.serial = caller.serial();
@@ -109,15 +108,11 @@ final class GrantedNodes {
 
             @Override
             public void late(int node, Vote vote) {
-                replace(node, vote);
+                votes = votes.with(node, vote);
                 joinLate();
             }
         });
         return round.askNow(nodes.timeout(), commands);
-    }
-
-    void replace(int node, Vote vote) {
-        votes = votes.with(node, vote);
     }
 
     void relyOn(BitSet granted) {
@@ -135,12 +130,6 @@ final class GrantedNodes {
 
     private long deadline() {
         return trust.mandates().limit(trust.validity(request.ttl()).deadline(start), votes, counted);
-    }
-
-    /** Whether the vote comes from the data set that granted. */
-    boolean isSameData(int node, Vote vote) {
-        Vote grant = votes.of(node);
-        return grant != null && Incarnations.isContinuedBy(trust.incarnation(grant), trust.incarnation(vote));
     }
 
     /** Returns the fencing tokens that a quorum of the counted nodes agrees on, or empty. */
@@ -211,21 +200,23 @@ final class GrantedNodes {
         if (lease != null) {
             return lease.giveBack().handle((release, unreachable) -> true);
         }
-        // Contenders that saw a quorum of our grants wait for a release. Otherwise we wake nobody,
-        // because contenders that wake each other split the votes again.
-        Command undo = command(nodes.quorum().isReachedBy(votes.granted()) ? Verb.RELEASE : Verb.UNDO, List.of());
-        sendWhereGranted(node -> undo);
+        // Contenders that saw a quorum of our keys wait for a release, and they also see keys whose grants we never
+        // heard of.
+        // Otherwise we wake nobody, because contenders that wake each other split the votes again.
+        BitSet granted = mayHaveGranted();
+        Command undo = command(nodes.quorum().isReachedBy(granted) ? Verb.RELEASE : Verb.UNDO, List.of());
+        granted.stream().forEach(node -> nodes.send(node, undo));
         LOG.debug("{} not acquired: {}", request.resources(), votes.list());
         return CompletableFuture.completedFuture(true);
     }
 
-    /** Sends to every node that may have granted. Silence and errors do not rule that out; a refusal does. */
-    void sendWhereGranted(IntFunction<Command> commands) {
+    /** The nodes that may have granted. Silence and errors do not rule that out; a refusal does. */
+    BitSet mayHaveGranted() {
         BitSet refused = votes.nodes(Vote.Kind.HELD, Vote.Kind.INELIGIBLE);
+        BitSet granted = new BitSet();
         for (int node = 0; node < nodes.size(); node++) {
-            if (!refused.get(node) && round != null && round.mayHaveReached(node)) {
-                nodes.send(node, commands.apply(node));
-            }
+            granted.set(node, !refused.get(node) && round != null && round.mayHaveReached(node));
         }
+        return granted;
     }
 }

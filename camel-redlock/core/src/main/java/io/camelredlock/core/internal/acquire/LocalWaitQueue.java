@@ -2,12 +2,12 @@
 package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,32 +16,39 @@ import java.util.Set;
  */
 final class LocalWaitQueue {
 
-    private final Map<List<Resource>, Set<Runnable>> queues = new HashMap<>();
+    /**
+     * A waiter may end within its turn, for example because the engine is closed, and so give the next one its turn. The executor runs
+     * such turns in a loop; nested calls would overflow the stack.
+     */
+    private record Line(Set<Runnable> waiters, InlineSerialExecutor turns) {}
+
+    private final Map<List<Resource>, Line> lines = new HashMap<>();
 
     /** Returns whether the waiter is the first. If not, {@code turn} runs when it has become the first. */
     boolean join(List<Resource> resources, Runnable turn) {
-        synchronized (queues) {
-            Set<Runnable> queue = queues.computeIfAbsent(resources, key -> new LinkedHashSet<>(2));
-            queue.add(turn);
-            return queue.size() == 1;
+        synchronized (lines) {
+            Line line = lines.computeIfAbsent(
+                    resources, key -> new Line(new LinkedHashSet<>(2), new InlineSerialExecutor()));
+            line.waiters().add(turn);
+            return line.waiters().size() == 1;
         }
     }
 
     void leave(List<Resource> resources, Runnable turn) {
-        remove(resources, turn).ifPresent(Runnable::run);
-    }
-
-    /** Returns the waiter that has become the first. */
-    private Optional<Runnable> remove(List<Resource> resources, Runnable turn) {
-        synchronized (queues) {
-            Set<Runnable> queue = Objects.requireNonNull(queues.get(resources));
-            boolean wasFirst = queue.iterator().next() == turn;
-            queue.remove(turn);
-            if (queue.isEmpty()) {
-                queues.remove(resources);
-                return Optional.empty();
+        Line line;
+        Runnable next = null;
+        synchronized (lines) {
+            line = Objects.requireNonNull(lines.get(resources));
+            boolean wasFirst = line.waiters().iterator().next() == turn;
+            line.waiters().remove(turn);
+            if (line.waiters().isEmpty()) {
+                lines.remove(resources);
+            } else if (wasFirst) {
+                next = line.waiters().iterator().next();
             }
-            return wasFirst ? Optional.of(queue.iterator().next()) : Optional.empty();
+        }
+        if (next != null) {
+            line.turns().run(next);
         }
     }
 }

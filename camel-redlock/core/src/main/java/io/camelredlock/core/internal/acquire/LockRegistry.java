@@ -4,15 +4,12 @@ package io.camelredlock.core.internal.acquire;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockClosedException;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.Handover;
 import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.time.Alarm;
-import io.camelredlock.core.internal.time.Timers;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,10 +21,7 @@ import java.util.function.Supplier;
 public final class LockRegistry {
 
     private final NodeGroup nodes;
-    private final NodeTrust trust;
-    private final Timers timers;
     private final Leases leases;
-    private final RedlockOptions options;
     private final ReleaseNotifications notifications;
     private final AttemptThrottle throttle;
     private final LocalWaitQueue queue = new LocalWaitQueue();
@@ -35,14 +29,11 @@ public final class LockRegistry {
     private final InFlight attempts = new InFlight();
     private volatile boolean closed;
 
-    public LockRegistry(NodeGroup nodes, NodeTrust trust, Timers timers, Leases leases, RedlockOptions options) {
+    public LockRegistry(NodeGroup nodes, Leases leases) {
         this.nodes = nodes;
-        this.trust = trust;
-        this.timers = timers;
         this.leases = leases;
-        this.options = options;
-        this.throttle = new AttemptThrottle(timers);
-        this.notifications = new ReleaseNotifications(nodes, options.notifications(), leases::nodeAvailable);
+        this.throttle = new AttemptThrottle(nodes.timers());
+        this.notifications = new ReleaseNotifications(nodes, leases::nodeAvailable);
     }
 
     public ReleaseNotifications notifications() {
@@ -77,9 +68,8 @@ public final class LockRegistry {
             Consumer<AttemptResult> observer,
             Function<Caller, CompletableFuture<AttemptResult>> attempt) {
         AcquireLoop loop = new AcquireLoop(
-                timers,
+                nodes,
                 notifications,
-                new RetryPlan(nodes, trust.histories(), timers, options),
                 request,
                 caller -> attempt.apply(caller).thenApply(result -> {
                     observer.accept(result);
@@ -94,9 +84,18 @@ public final class LockRegistry {
     }
 
     private CompletableFuture<AttemptResult> attempt(Caller caller) {
-        return throttle.run(
-                caller,
-                free -> tracked(caller, () -> new AcquireAttempt(nodes, trust, timers, leases, caller).run(free)));
+        return throttle.run(caller, free -> tracked(caller, () -> attempt(caller, free)));
+    }
+
+    private CompletableFuture<AttemptResult> attempt(Caller caller, Runnable beforeWait) {
+        Supplier<CompletableFuture<AttemptResult>> attempt =
+                () -> new AcquireAttempt(nodes, leases, caller).run(beforeWait);
+        WaitCheck check = new WaitCheck(nodes, caller);
+        return check.isNeeded()
+                ? check.run()
+                        .thenCompose(result ->
+                                result.map(CompletableFuture::completedFuture).orElseGet(attempt))
+                : attempt.get();
     }
 
     public CompletableFuture<Lease> adopt(Handover handover, LeaseRequest request) {
@@ -107,8 +106,7 @@ public final class LockRegistry {
     }
 
     private CompletableFuture<Lease> adopt(Handover handover, Caller caller, int ties) {
-        GrantedNodes grants = new GrantedNodes(nodes, trust, timers, leases, caller);
-        return new AdoptRound(nodes, trust, handover, caller.request(), grants)
+        return new AdoptRound(nodes, leases, handover, caller)
                 .run(ties, !closed)
                 .thenCompose(lease -> {
                     if (lease.isPresent()) {
@@ -116,8 +114,8 @@ public final class LockRegistry {
                     }
                     CompletableFuture<Void> paused = new CompletableFuture<>();
                     long tenth = nodes.timeout().toNanos() / 10;
-                    new Alarm(timers, caller.serial())
-                            .set(tenth + timers.jitter(4 * tenth), () -> paused.complete(null));
+                    new Alarm(nodes.timers(), caller.serial())
+                            .set(tenth + nodes.timers().jitter(4 * tenth), () -> paused.complete(null));
                     return paused.thenCompose(over -> adopt(handover, caller, ties + 1));
                 });
     }

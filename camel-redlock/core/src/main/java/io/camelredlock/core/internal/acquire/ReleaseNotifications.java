@@ -37,9 +37,9 @@ public final class ReleaseNotifications implements NodeListener {
     private final Map<Resource, List<Waiter>> waiters = new ConcurrentHashMap<>();
 
     /** {@code whenAvailable} runs when a node votes again. */
-    ReleaseNotifications(NodeGroup nodes, boolean enabled, Runnable whenAvailable) {
+    ReleaseNotifications(NodeGroup nodes, Runnable whenAvailable) {
         this.nodes = nodes;
-        this.enabled = enabled;
+        this.enabled = nodes.options().notifications();
         this.whenAvailable = whenAvailable;
     }
 

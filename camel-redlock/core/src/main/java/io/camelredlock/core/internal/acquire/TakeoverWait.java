@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Takeover;
+import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.TakeoverPendingException;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.internal.takeover.GrantTrust;
 import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.PassedTime;
 import io.camelredlock.core.internal.time.Timers;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +30,8 @@ final class TakeoverWait {
     private final NodeTrust trust;
     private final Timers timers;
     private final Caller caller;
+    private final @Nullable GrantTrust[] granted;
+    private final WaitCheck check;
     private final long endNanos;
     private final Alarm next;
     private final Alarm timeout;
@@ -39,11 +39,13 @@ final class TakeoverWait {
     private boolean timedOut;
 
     /** {@code endNanos} is an instant of {@link PassedTime}. */
-    TakeoverWait(NodeGroup nodes, NodeTrust trust, Timers timers, Caller caller, long endNanos) {
+    TakeoverWait(NodeGroup nodes, Caller caller, @Nullable GrantTrust[] granted, long endNanos) {
         this.nodes = nodes;
-        this.trust = trust;
-        this.timers = timers;
+        this.trust = nodes.trust();
+        this.timers = nodes.timers();
         this.caller = caller;
+        this.granted = granted;
+        this.check = new WaitCheck(nodes, caller);
         this.endNanos = endNanos;
         this.next = new Alarm(timers, caller.serial());
         this.timeout = new Alarm(timers, caller.serial());
@@ -55,25 +57,23 @@ final class TakeoverWait {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         long start = timers.nowNotAhead();
-        long left = leftNanos();
-        timedOut = start + left - caller.giveUpNanos() > 0;
+        TakeoverDelay delay = delay();
+        timedOut = check.isTooLong(delay);
         if (timedOut) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        LOG.info(
-                "{} granted, but a previous holder may still be active: waiting {} ms; {}",
-                caller.request().resources(),
-                left / 1_000_000,
-                reasons(grants.votes()));
+        trust.delays().log(delay, trust.passedTime().notAhead());
+        LOG.debug("{} granted. {}", caller.request().resources(), delay.message());
         HeldLease lease = grants.keepAlive();
         lease.state().onEnd(loss -> caller.serial().run(this::giveUp));
         // A step that throws fails the caller, and so ends the wait here.
         caller.done().whenComplete((result, failure) -> caller.serial().run(this::giveUp));
-        timeout.set(caller.giveUpNanos() - start, () -> {
+        // The shortest limit covers a wait that any caller has time for, and the round after it.
+        timeout.set(Math.max(caller.giveUpNanos() - start, 2 * nodes.timeout().toNanos()), () -> {
             timedOut = true;
             giveUp();
         });
-        next.set(left, () -> mint(lease));
+        next.set(leftNanos(), () -> mint(lease));
         return fences.thenApply(minted -> {
             next.cancel();
             timeout.cancel();
@@ -121,28 +121,10 @@ final class TakeoverWait {
     /** The exception for a caller whose timeout was too short for the wait; otherwise null. */
     @Nullable
     TakeoverPendingException pending(Votes votes) {
-        if (!timedOut) {
-            return null;
-        }
-        Duration left = Duration.ofNanos(leftNanos());
-        return new TakeoverPendingException(
-                "acquire of " + caller.request().resources() + ": granted, but the last holder may still hold for "
-                        + left.toMillis() + " ms, which exceeds the timeout; " + reasons(votes),
-                left,
-                votes.list());
+        return timedOut ? check.refuse(delay(), votes) : null;
     }
 
-    private String reasons(Votes votes) {
-        if (trust.rule().takeover() == Takeover.STRICT) {
-            return "takeover is strict";
-        }
-        List<String> reasons = new ArrayList<>();
-        votes.each(Vote.Kind.GRANTED, (vote, node) -> {
-            String reason = trust.judge(node, vote).reason();
-            if (!reason.isEmpty()) {
-                reasons.add(vote.node() + ": " + reason);
-            }
-        });
-        return String.join("; ", reasons);
+    private TakeoverDelay delay() {
+        return trust.delays().describe(granted, endNanos, trust.passedTime().notAhead());
     }
 }

@@ -16,11 +16,6 @@ public final class Margins {
         return options.takeover() == Takeover.CLASSIC ? Validity.drift(ttl, options.driftFactor()) : options.drift();
     }
 
-    /** The longest time that any member can hold a lease without hearing from a node. */
-    public static Duration longestHold(RedlockOptions options) {
-        return options.longestMaxTtl().plus(options.drift());
-    }
-
     /** How far a fencing token may be ahead of a node's clock or behind it (S-F1). */
     public static Duration fencingSlack(RedlockOptions options) {
         return options.longestMaxTtl().dividedBy(8);

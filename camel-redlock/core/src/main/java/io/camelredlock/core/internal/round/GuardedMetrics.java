@@ -3,6 +3,7 @@ package io.camelredlock.core.internal.round;
 
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Metrics;
+import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,6 +39,11 @@ final class GuardedMetrics implements Metrics {
     @Override
     public void takeoverWait(boolean held, long nanos) {
         guarded(() -> delegate.takeoverWait(held, nanos));
+    }
+
+    @Override
+    public void takeoverPending(TakeoverCause cause) {
+        guarded(() -> delegate.takeoverPending(cause));
     }
 
     @Override

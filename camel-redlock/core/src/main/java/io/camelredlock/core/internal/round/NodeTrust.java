@@ -13,9 +13,9 @@ import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.config.Margins;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.takeover.GrantTrust;
-import io.camelredlock.core.internal.takeover.Incarnations;
 import io.camelredlock.core.internal.takeover.NodeClocks;
 import io.camelredlock.core.internal.takeover.NodeHistories;
+import io.camelredlock.core.internal.takeover.TakeoverDelays;
 import io.camelredlock.core.internal.takeover.TakeoverRule;
 import io.camelredlock.core.internal.time.PassedTime;
 import io.camelredlock.core.internal.time.Validity;
@@ -41,9 +41,9 @@ public final class NodeTrust {
         this.options = options;
         this.time = new PassedTime(ticker);
         this.rule = new TakeoverRule(
-                options.takeover(), quorum, Margins.longestHold(options).toNanos());
+                options.takeover(), quorum, options.longestHold().toNanos());
         this.clocks = new NodeClocks(quorum, slackMillis, time);
-        this.histories = new NodeHistories(lists.all(), options, time, clocks);
+        this.histories = new NodeHistories(lists.all(), options, time, clocks, rule);
         this.mandates = new Mandates(quorum, options, ticker);
         this.proposals = new FencingProposals(clocks, time, slackMillis);
         this.usualValidity = new Validity(options.ttl(), Margins.drift(options, options.ttl()));
@@ -66,9 +66,8 @@ public final class NodeTrust {
         return time;
     }
 
-    /** How long a reply may take and still show whether the node's clock is right. */
-    public Duration slowestLook() {
-        return options.slowestLook();
+    public TakeoverDelays delays() {
+        return histories.delays();
     }
 
     public Validity validity(Duration ttl) {
@@ -97,7 +96,7 @@ public final class NodeTrust {
         if (vote.kind() != Vote.Kind.GRANTED || !reliesOnKeptGrants(verb)) {
             return vote;
         }
-        if (options.takeover() == Takeover.CLASSIC || Incarnations.isKnown(incarnation(vote))) {
+        if (options.takeover() == Takeover.CLASSIC || incarnation(vote).isKnown()) {
             return mandates.checked(vote);
         }
         String why = vote.answer().evidence().neverClean();

@@ -9,10 +9,9 @@ import io.camelredlock.core.internal.time.Validity;
  */
 final class Predecessor {
 
-    static final String BY_MANDATE = "a previous master may still have a mandate";
+    static final String BY_MANDATE = "an earlier master may still serve locks";
     static final String BY_ADDRESS =
-            "it replaced another server, which other clients may use until their address follows;"
-                    + " to shorten this wait, lower addressLag (60 s by default) or maxTtl";
+            "other members may use an earlier master until its address has moved; a lower addressLag shortens the wait";
 
     private String reason = "";
     private boolean exists;
@@ -25,12 +24,8 @@ final class Predecessor {
         exists = true;
     }
 
-    long remainingNanos(long nowNanos) {
-        return exists ? Math.max(0, endNanos - nowNanos) : 0;
-    }
-
     /** Lowers the trust in a grant that was requested while the predecessor could support a lease. */
     GrantTrust limit(GrantTrust trust, long sentNanos) {
-        return remainingNanos(sentNanos) > 0 ? trust.withPredecessor(endNanos, reason) : trust;
+        return exists && endNanos - sentNanos > 0 ? trust.withPredecessor(endNanos, reason) : trust;
     }
 }

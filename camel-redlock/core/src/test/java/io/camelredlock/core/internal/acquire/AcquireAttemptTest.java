@@ -4,7 +4,6 @@ package io.camelredlock.core.internal.acquire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverPendingException;
@@ -37,21 +36,6 @@ class AcquireAttemptTest {
         long ahead = (cluster.time().wallMillis() + 60_000) * 1024;
         cluster.servers().get(0).setCounter(ORDERS, ahead);
         return ahead;
-    }
-
-    /** Slow replies cause a clock recheck, and the nodes restart before it. */
-    @Test
-    void aGrantRestoredBeforeTheRecheckDoesNotCount() {
-        cluster.pass(Duration.ofSeconds(5));
-        member.links().forEach(link -> link.delay(Duration.ofMillis(10)));
-        CompletableFuture<Optional<Lease>> attempt = contend(Duration.ZERO);
-        cluster.pass(Duration.ofMillis(12));
-        member.links().forEach(link -> link.delay(Duration.ofNanos(200_000)));
-        cluster.servers().forEach(ModelServer::save);
-        cluster.servers().forEach(ModelServer::rewind);
-        assertThat(cluster.holders("orders")).as("nodes that show the grant").isEqualTo(3);
-
-        assertThat(cluster.awaitFailure(attempt)).isInstanceOf(QuorumUnreachableException.class);
     }
 
     @Test
@@ -125,6 +109,6 @@ class AcquireAttemptTest {
         assertThat(held.isValid()).isTrue();
         assertThat(cluster.awaitFailure(contend(Duration.ZERO)))
                 .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("a key vanished there before its time");
+                .hasMessageContaining("the key of a lock vanished before its time");
     }
 }

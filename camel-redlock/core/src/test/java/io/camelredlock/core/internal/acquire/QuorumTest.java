@@ -15,7 +15,9 @@ import io.camelredlock.core.Vote;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +57,7 @@ class QuorumTest {
     }
 
     @Test
-    void aSplitOfFourNodesGrantsNobodyAndIsCleanedUp() {
+    void aSplitOfFourNodesIsCleanedUpAndRetriedUntilOneWins() {
         ModelCluster cluster = new ModelCluster(4);
         Member a = cluster.member("a");
         Member b = cluster.member("b");
@@ -68,8 +70,15 @@ class QuorumTest {
         var first = a.redlock().acquireAsync(once);
         var second = b.redlock().acquireAsync(once);
 
-        assertThat(cluster.await(first)).isEmpty();
-        assertThat(cluster.await(second)).isEmpty();
+        cluster.pass(Duration.ofMillis(9));
+        assertThat(cluster.holders("orders")).as("each has two nodes").isEqualTo(4);
+        assertThat(first).isNotDone();
+        assertThat(second).isNotDone();
+
+        List<Lease> won = Stream.concat(cluster.await(first).stream(), cluster.await(second).stream())
+                .toList();
+        assertThat(won).hasSize(1);
+        cluster.await(won.get(0).releaseAsync());
         cluster.pass(Duration.ofMillis(50));
         assertThat(cluster.holders("orders")).isZero();
     }
@@ -138,7 +147,8 @@ class QuorumTest {
 
         assertThat(failure)
                 .hasMessageContaining("needs 2 of 3 nodes")
-                .hasMessageEndingWith("node-2: not connected: down; no other could have changed it");
+                .hasMessageEndingWith(
+                        "node-2: not connected: down; the remaining nodes could not have formed a quorum");
     }
 
     @Test

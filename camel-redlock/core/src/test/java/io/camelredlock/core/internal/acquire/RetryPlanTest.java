@@ -32,8 +32,7 @@ class RetryPlanTest {
         RedlockOptions options = RedlockOptions.defaults();
         Timers timers = new Timers(environment);
         NodeTrust trust = new NodeTrust(lists, options, clock);
-        RetryPlan plan = new RetryPlan(
-                new NodeGroup(lists, options, trust, timers, environment), trust.histories(), timers, options);
+        RetryPlan plan = new RetryPlan(new NodeGroup(lists, options, trust, timers, environment));
         IntStream.range(0, 3).forEach(plan::afterWatching);
         plan.attemptStarted();
         return plan;

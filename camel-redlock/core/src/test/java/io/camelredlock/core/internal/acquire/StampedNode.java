@@ -21,7 +21,7 @@ record StampedNode(ModelNode link, LongSupplier aheadNanos) implements Forwardin
         long ahead = aheadNanos.getAsLong();
         ClockSample moved =
                 new ClockSample(clock.nodeMillis(), clock.sentNanos() + ahead, clock.receivedNanos() + ahead);
-        return new Evidence(shown.incarnation(), moved, shown.vanished(), shown.neverClean());
+        return shown.withClock(moved);
     }
 
     @Override

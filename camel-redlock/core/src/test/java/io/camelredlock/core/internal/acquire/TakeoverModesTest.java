@@ -40,7 +40,7 @@ class TakeoverModesTest {
 
         assertThat(cluster.awaitFailure(b.redlock().acquireAsync(request.timeout(Duration.ZERO))))
                 .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("was not sampled");
+                .hasMessageContaining("could not be checked during a pause");
         assertThat(held.isValid()).isTrue();
     }
 

@@ -26,7 +26,7 @@ class PredecessorTest {
     private static final long LAG = 70_000;
 
     private final NodeHistory history = new NodeHistory(
-            RedlockOptions.builder().maxTtl(Duration.ofSeconds(10)).build(), new ClockLog("redis:6379", Duration.ZERO));
+            RedlockOptions.builder().maxTtl(Duration.ofSeconds(10)).build(), new ClockLog("redis:6379"));
 
     private GrantTrust grant(String run, long markerAge, long lag, String neverClean) {
         String marker = markerAge < 0 ? "" : "a:" + run + ":data:" + (EPOCH - markerAge);
@@ -75,7 +75,7 @@ class PredecessorTest {
         grant("promoted", 0, LAG, "");
 
         assertThat(waitOf(Takeover.GUARDED, grant("restarted", 0, 0, ""))).isEqualTo(LAG + WINDOW);
-        assertThat(history.doubtfulForNanos(0)).isEqualTo((LAG + WINDOW) * MILLI);
+        assertThat(history.uncleanForNanos(0)).isEqualTo((LAG + WINDOW) * MILLI);
     }
 
     @Test
@@ -104,8 +104,8 @@ class PredecessorTest {
         Mandate promoted = new Mandate(OptionalLong.empty(), Duration.ofMillis(LAG));
         grant("run", 90_000, LAG, "");
 
-        history.observe(new Evidence(same, new ClockSample(EPOCH + 5_000, 0, 0), false, "", promoted), () -> 0);
+        history.observe(new Evidence(same, new ClockSample(EPOCH + 5_000, 0, 0), false, "", promoted, 0), () -> 0);
 
-        assertThat(history.doubtfulForNanos(0)).isEqualTo(WINDOW * MILLI);
+        assertThat(history.foresee(true, 0)).isEqualTo(GrantTrust.CLEAN);
     }
 }

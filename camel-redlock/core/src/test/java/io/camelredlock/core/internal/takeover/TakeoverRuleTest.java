@@ -4,6 +4,7 @@ package io.camelredlock.core.internal.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.internal.config.Quorum;
 import java.util.BitSet;
 import java.util.OptionalLong;
@@ -19,7 +20,7 @@ class TakeoverRuleTest {
     private static final long NOW = Long.MAX_VALUE - 500; // such clocks may overflow
     private static final long WAIT = 1_000;
 
-    /** One letter a node: c clean, b blurred, u unclean, digits young until so many hundreds from now, - no grant. */
+    /** One letter a node: c clean, u unclean, digits clean in so many hundreds from now, - no grant. */
     private static @Nullable GrantTrust[] grants(String text) {
         @Nullable GrantTrust[] grants = new GrantTrust[text.length()];
         for (int node = 0; node < grants.length; node++) {
@@ -27,9 +28,8 @@ class TakeoverRuleTest {
             grants[node] = switch (letter) {
                 case '-' -> null;
                 case 'c' -> GrantTrust.CLEAN;
-                case 'b' -> GrantTrust.blurred("too slow");
-                case 'u' -> GrantTrust.unclean("a reason");
-                default -> GrantTrust.young(NOW + (letter - '0') * 100L, "too young");
+                case 'u' -> GrantTrust.unclean(TakeoverCause.UNCHECKED_SERVER, "a reason");
+                default -> GrantTrust.cleanFrom(NOW + (letter - '0') * 100L, TakeoverCause.RESTART, "restarted");
             };
         }
         return grants;
@@ -91,35 +91,24 @@ class TakeoverRuleTest {
         "GUARDED, 258, 500",
         "GUARDED, 2uu, 1000",
         "GUARDED, u, 1000",
-        "GUARDED, bb-, 1000",
-        "GUARDED, 2bb, 1000",
         "GUARDED, 0, 0",
         "GUARDED, 2c7uu, 700",
         "STRICT, ccc, 1000",
         "STRICT, 123, 1000"
     })
-    void theWaitEndsWhenAQuorumIsOldEnough(Takeover takeover, String grants, long expected) {
+    void theWaitEndsWhenAQuorumIsClean(Takeover takeover, String grants, long expected) {
         OptionalLong end = rule(takeover, grants).waitEnd(grants(grants), () -> NOW);
 
         assertThat(end.orElseThrow() - NOW).isEqualTo(expected);
     }
 
-    @ParameterizedTest(name = "{0}: {1} is looked at again: {2}")
-    @CsvSource({
-        "GUARDED, bb-, true",
-        "GUARDED, cb-, true",
-        "GUARDED, 5b-, true",
-        "GUARDED, ub-, false",
-        "GUARDED, b, true",
-        "GUARDED, ccb, false",
-        "GUARDED, 55-, false",
-        "GUARDED, b--, false",
-        "GUARDED, buu, false",
-        "STRICT, bb-, false",
-        "CLASSIC, bb-, false"
-    })
-    void clocksAreRecheckedOnlyToAvoidAWait(Takeover takeover, String grants, boolean again) {
-        assertThat(rule(takeover, grants).needsClockRecheck(grants(grants))).isEqualTo(again);
+    @ParameterizedTest(name = "{0}: after a wait, of {1} count {2}")
+    @CsvSource({"GUARDED, 258, 01", "GUARDED, c5u, 01", "GUARDED, 255, 012", "GUARDED, 2uu, 012", "STRICT, c5u, 012"})
+    void aShortenedWaitCountsOnlyTheGrantsThatAreCleanAtItsEnd(Takeover takeover, String grants, String counted) {
+        TakeoverRule rule = rule(takeover, grants);
+        long end = rule.waitEnd(grants(grants), () -> NOW).orElseThrow();
+
+        assertThat(rule.countedAt(grants(grants), end)).isEqualTo(nodes(counted));
     }
 
     private static long unasked() {

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.takeover;
+
+import io.camelredlock.core.ClockSample;
+import io.camelredlock.core.Evidence;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.TakeoverCause;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tracks one node's clock, and decides whether the holder of a grant that has ended by that clock may still be active (S-T4). A clock
+ * that steps forward expires keys early, but that matters only for a key that its holder did not release. Not thread-safe.
+ */
+final class ClockHistory {
+
+    /** The clock by which Redis expires keys may lag by so much (S-T3). */
+    private static final long CACHED_CLOCK_MILLIS = 2;
+
+    /** A step of several days expires meta hashes, and with them the ends of unreleased grants. */
+    private static final long LONGEST_RISE_NANOS = TimeUnit.DAYS.toNanos(1);
+
+    private static final String STEPPED = "the clock of Redis stepped, so locks may have expired early";
+    private static final String PAUSED = "the clock of Redis could not be checked during a pause or a slow reply";
+    private static final String FORCED = "an operator released the lock by force";
+
+    private final long windowNanos;
+    private final long driftNanos;
+    private final long toleranceNanos;
+    private final long longestGapNanos;
+    private final ClockRise rise;
+    private final ClockLog log;
+
+    private ClockSample last = ClockSample.NONE;
+    private GrantTrust afterGap = GrantTrust.CLEAN;
+    private GrantTrust afterStep = GrantTrust.CLEAN;
+
+    ClockHistory(RedlockOptions options, ClockLog log) {
+        this.windowNanos = options.longestHold().toNanos();
+        this.driftNanos = options.drift().toNanos();
+        this.toleranceNanos = 2 * options.slowestLook().toNanos();
+        this.longestGapNanos = options.shortestMaxTtl().dividedBy(2).toNanos();
+        this.rise = new ClockRise(windowNanos, options.slowestLook().toNanos(), longestGapNanos);
+        this.log = log;
+    }
+
+    void observe(ClockSample sample) {
+        rise.observe(sample);
+        long endNanos = sample.receivedNanos() + windowNanos;
+        if (isGapUntil(sample.receivedNanos())) {
+            afterGap = GrantTrust.cleanFrom(endNanos, TakeoverCause.PAUSE, PAUSED);
+        }
+        long stepNanos = last.nodeMillis() == 0 ? 0 : ClockSamples.leastStepNanos(last, sample);
+        if (Math.abs(stepNanos) > toleranceNanos) {
+            afterStep = GrantTrust.cleanFrom(endNanos, TakeoverCause.CLOCK_STEP, STEPPED);
+            log.stepped(stepNanos, sample.receivedNanos());
+        }
+        last = sample;
+    }
+
+    private boolean isGapUntil(long nanos) {
+        return last.nodeMillis() != 0 && nanos - last.sentNanos() > longestGapNanos;
+    }
+
+    /** How much too old a time of the node's clock can look now. The drift of the holders covers a small rise. */
+    long riseNanos() {
+        long nanos = rise.nanos();
+        return nanos > toleranceNanos ? nanos : 0;
+    }
+
+    /** Whether the clock went unsampled within the longest hold. It may then have stepped back and forward again, by any amount. */
+    boolean hadGap(long nowNanos) {
+        return !afterGap.at(nowNanos).isClean();
+    }
+
+    /** Judges a grant by the end of the latest unreleased grant before it: see {@link Evidence#unreleasedEndMillis}. */
+    GrantTrust judge(long endMillis, ClockSample grant) {
+        long riseNanos = riseNanos();
+        if (riseNanos > LONGEST_RISE_NANOS) {
+            return GrantTrust.unclean(TakeoverCause.CLOCK_STEP, STEPPED);
+        }
+        if (endMillis == 0) {
+            return GrantTrust.CLEAN;
+        }
+        GrantTrust gap = afterGap.at(grant.sentNanos());
+        if (endMillis > 0) {
+            return gap.orWorse(judgeEnd(grant.nodeMillis() - endMillis, riseNanos, grant));
+        }
+        // The end is unknown. The key may have expired just now, and any step of the clock may have been the last of
+        // several.
+        return afterStep.at(grant.sentNanos()).orWorse(gap).orWorse(judgeEnd(0, riseNanos, grant));
+    }
+
+    /** The key ended {@code agoMillis} ago by the node's clock. By the holder's clock it may end as much later as the node's has risen. */
+    private GrantTrust judgeEnd(long agoMillis, long riseNanos, ClockSample grant) {
+        boolean isAhead = agoMillis < -CACHED_CLOCK_MILLIS;
+        long leftNanos = riseNanos + driftNanos - TimeUnit.MILLISECONDS.toNanos(agoMillis);
+        if (leftNanos <= 0 || (riseNanos == 0 && !isAhead)) {
+            return GrantTrust.CLEAN;
+        }
+        long endNanos = grant.receivedNanos() + Math.min(leftNanos, windowNanos);
+        if (isAhead) { // otherwise the node reports a vanished key, which takes longer
+            return GrantTrust.cleanFrom(endNanos, TakeoverCause.FORCED_RELEASE, FORCED);
+        }
+        return afterStep.at(grant.sentNanos()).isClean()
+                ? GrantTrust.cleanFrom(endNanos, TakeoverCause.PAUSE, PAUSED)
+                : GrantTrust.cleanFrom(endNanos, TakeoverCause.CLOCK_STEP, STEPPED);
+    }
+
+    /** Predicts the worst trust in a grant that is requested now, for a name that a holder did not release. */
+    GrantTrust foreseeUnreleased(long nowNanos) {
+        return isGapUntil(nowNanos)
+                ? GrantTrust.cleanFrom(nowNanos + windowNanos, TakeoverCause.PAUSE, PAUSED)
+                : judge(Evidence.UNKNOWN_END, new ClockSample(last.nodeMillis(), nowNanos, nowNanos));
+    }
+}
