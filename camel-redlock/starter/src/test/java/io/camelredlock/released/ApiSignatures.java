@@ -29,12 +29,12 @@ record ApiSignatures(Class<?> type) {
         try (JarFile jar = new JarFile(arguments[0])) {
             List<String> files = jar.stream()
                     .map(JarEntry::getName)
-                    .filter(name -> name.endsWith(".class"))
+                    .filter(name -> name.endsWith(".class") && !name.contains("/internal/"))
                     .sorted()
                     .toList();
             for (String file : files) {
                 ApiSignatures api = of(file.replace(".class", "").replace('/', '.'));
-                if (isVisible(api.type) && !file.contains("/internal/")) {
+                if (isVisible(api.type)) {
                     System.out.println(api.type.getName());
                     api.lines(ApiSignatures::isOurs).forEach(line -> System.out.println(INDENT + line));
                 }

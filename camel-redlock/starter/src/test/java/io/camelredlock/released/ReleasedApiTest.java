@@ -13,36 +13,43 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.context.annotation.ImportCandidates;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Programs written against the last release still compile and link. {@link ApiSignatures} printed the lists from the released jars; never
- * edit them. The test is in this module because only its class path has all five jars.
+ * Programs written against any release still compile and link. {@link ApiSignatures} and {@link StarterNames} printed the lists from the
+ * released jars; never edit them. The test is in this module because only its class path has all five jars.
  */
 @Tag("after-camel-4.14") // two released classes implement an interface that Camel 4.14 lacks
 final class ReleasedApiTest {
 
+    static Stream<String> releases() {
+        return Stream.of("0.1.0", "0.2.0");
+    }
+
+    static Stream<String> jars() {
+        return releases()
+                .flatMap(release -> Stream.of("redlock-core", "redlock-jedis", "redlock-testkit", "camel-redlock")
+                        .map(jar -> release + "/" + jar));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"redlock-core", "redlock-jedis", "redlock-testkit", "camel-redlock"})
+    @MethodSource("jars")
     void keepsEveryReleasedMember(String jar) throws IOException {
         assertThat(breaks(released(jar))).isEmpty();
     }
 
-    /** The starter has no public types, but applications name its classes in {@code spring.autoconfigure.exclude}. */
-    @Test
-    void keepsTheStartersAutoConfigurations() {
-        assertThat(ImportCandidates.load(AutoConfiguration.class, null))
-                .contains(
-                        "io.camelredlock.springboot.RedlockClusterServiceAutoConfiguration",
-                        "io.camelredlock.springboot.RedlockComponentAutoConfiguration");
+    @ParameterizedTest
+    @MethodSource("releases")
+    void keepsTheStartersPropertiesAndAutoConfigurations(String release) throws IOException {
+        assertThat(StarterNames.onClassPath())
+                .containsAll(
+                        released(release + "/camel-redlock-starter").lines().toList());
     }
 
     @Test
     void reportsEachKindOfBreak() throws IOException {
-        String other = released("redlock-core").replace("abstract public void abandon()", "public void forsake()")
+        String other = released("0.1.0/redlock-core").replace("abstract public void abandon()", "public void forsake()")
                 + "io.camelredlock.core.Gone\n";
 
         assertThat(breaks(other))
