@@ -25,9 +25,10 @@ public final class CredentialsSource {
     private final long waitNanos;
     private final Ticker ticker;
     private final Poller poller;
-    private final TroubleLog trouble = new TroubleLog("The credentialsProvider", "failed", "works again");
+    private final TroubleLog log = new TroubleLog("The credentialsProvider", "failed", "works again");
     private volatile CountDownLatch nextCall = new CountDownLatch(1);
     private volatile @Nullable Credentials latest;
+    private volatile String state = "has not answered yet";
 
     public CredentialsSource(JedisOptions options, Executor threads, Ticker ticker) {
         this.provider = options.credentialsProvider();
@@ -59,9 +60,7 @@ public final class CredentialsSource {
     public Credentials latest() {
         Credentials known = latest;
         if (known == null) {
-            String cause = trouble.cause();
-            throw new JedisConnectionException(
-                    "the credentialsProvider " + (cause.isEmpty() ? "has not answered yet" : "failed: " + cause));
+            throw new JedisConnectionException("the credentialsProvider " + state);
         }
         return known;
     }
@@ -78,10 +77,15 @@ public final class CredentialsSource {
             ask(Objects.requireNonNull(provider));
         } catch (Exception | Error failure) {
             // Polling goes on. The log omits the message, which may contain a secret.
-            trouble.failing("it threw " + failure.getClass().getName(), ticker.nanosNotAhead());
+            failed("it threw " + failure.getClass().getName());
         } finally {
             call.countDown();
         }
+    }
+
+    private void failed(String cause) {
+        state = "failed: " + cause;
+        log.failing(cause, ticker.nanosNotAhead());
     }
 
     private void ask(RedisCredentialsProvider source) {
@@ -90,10 +94,10 @@ public final class CredentialsSource {
             RedisCredentials given = source.get();
             char[] password = given == null ? null : given.getPassword();
             if (given == null || password == null || password.length == 0) {
-                trouble.failing("it returned no password", ticker.nanosNotAhead());
+                failed("it returned no password");
             } else {
                 latest = new Credentials(Objects.requireNonNullElse(given.getUser(), ""), new String(password));
-                trouble.over();
+                log.over();
             }
         } finally {
             source.cleanUp();
