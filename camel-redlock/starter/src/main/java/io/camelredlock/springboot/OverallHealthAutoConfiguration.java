@@ -24,7 +24,7 @@ final class OverallHealthAutoConfiguration {
     static BeanPostProcessor redlockFailsOnlyReadiness(ObjectProvider<CamelContext> contexts, Environment environment) {
         return new OverallHealthGroup(() -> hasChosenWhatToShow(environment)
                 ? Stream.empty()
-                : contexts.stream().flatMap(HealthSummary::of));
+                : contexts.stream().flatMap(EngineHealth::summaries));
     }
 
     private static boolean hasChosenWhatToShow(Environment environment) {

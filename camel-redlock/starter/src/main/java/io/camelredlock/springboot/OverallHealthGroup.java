@@ -2,6 +2,7 @@
 package io.camelredlock.springboot;
 
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,8 @@ import org.springframework.core.NativeDetector;
  */
 record OverallHealthGroup(Supplier<Stream<String>> summaries) implements BeanPostProcessor {
 
+    private static final Set<Object> READINESS = Set.of("redlockReadiness", "camelReadinessState");
+
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         // A native executable cannot define proxies at run time.
@@ -26,12 +29,10 @@ record OverallHealthGroup(Supplier<Stream<String>> summaries) implements BeanPos
         return intercept(bean, "getPrimary", call -> withSummaries(withoutReadiness(call.proceed())));
     }
 
-    /** Camel's overall indicator still reports all other readiness checks. */
+    /** Both indicators fail without a quorum. Camel's overall indicator still reports all other readiness checks. */
     private static Object withoutReadiness(@Nullable Object group) {
         return intercept(
-                group,
-                "isMember",
-                call -> "camelReadinessState".equals(call.getArguments()[0]) ? false : call.proceed());
+                group, "isMember", call -> READINESS.contains(call.getArguments()[0]) ? false : call.proceed());
     }
 
     /** Spring Boot shows the details of all indicators or of none, but it always shows the description of the overall status. */

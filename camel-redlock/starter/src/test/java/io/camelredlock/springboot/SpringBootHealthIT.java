@@ -23,6 +23,7 @@ import org.apache.camel.health.HealthCheckRegistry;
 import org.apache.camel.health.HealthCheckResultBuilder;
 import org.apache.camel.health.HealthCheckResultStrategy;
 import org.apache.camel.impl.health.AbstractHealthCheck;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,9 +37,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** The probes of an application that does not configure them. */
+@Tag("slow")
 final class SpringBootHealthIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final String SHOW_DETAILS = "management.endpoint.health.show-details=";
 
@@ -48,21 +50,21 @@ final class SpringBootHealthIT {
     private final HttpClient client = HttpClient.newHttpClient();
 
     @Test
-    void redisTroubleFailsOnlyReadiness(RedisNodes nodes) {
+    void aRedisOutageFailsOnlyReadiness(RedisNodes nodes) {
         try (ConfigurableApplicationContext application = start(nodes, SHOW_DETAILS + "always")) {
-            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
-            await().atMost(PATIENCE).until(() -> get(application, "").body().contains("quorum\":\"true"));
+            await().atMost(TIMEOUT).until(() -> status(application, "readiness") == 200);
+            await().atMost(TIMEOUT).until(() -> get(application, "").body().contains("quorum\":\"true"));
 
             nodes.forEach(RedisNode::kill);
 
-            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 503);
+            await().atMost(TIMEOUT).until(() -> status(application, "readiness") == 503);
             assertThat(status(application, "liveness")).isEqualTo(200);
             assertThat(status(application, "")).isEqualTo(200);
             assertThat(get(application, "").body()).contains("quorum\":\"false", "UNKNOWN");
 
             nodes.forEach(RedisNode::restartEmpty);
 
-            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
+            await().atMost(TIMEOUT).until(() -> status(application, "readiness") == 200);
         }
     }
 
@@ -72,16 +74,16 @@ final class SpringBootHealthIT {
                 start(nodes, "camel.cluster.redlock.health-check-mode=detailsOnly")) {
             nodes.forEach(RedisNode::kill);
 
-            await().atMost(PATIENCE).until(() -> get(application, "").body().contains("NO QUORUM"));
+            await().atMost(TIMEOUT).until(() -> get(application, "").body().contains("NO QUORUM"));
             // The default mode fails after one ttl.
-            await().during(Duration.ofSeconds(2)).atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
+            await().during(Duration.ofSeconds(2)).atMost(TIMEOUT).until(() -> status(application, "readiness") == 200);
         }
     }
 
     @Test
-    void otherChecksStillFailTheOverallHealth(RedisNodes nodes) {
+    void otherChecksFailTheOverallHealthButNotReadiness(RedisNodes nodes) {
         try (ConfigurableApplicationContext application = start(nodes, SHOW_DETAILS + "never")) {
-            await().atMost(PATIENCE).until(() -> status(application, "") == 200);
+            await().atMost(TIMEOUT).until(() -> status(application, "") == 200);
 
             assertThat(get(application, "").body()).doesNotContain("redlock");
 
@@ -94,6 +96,7 @@ final class SpringBootHealthIT {
                     });
 
             assertThat(status(application, "")).isEqualTo(503);
+            assertThat(status(application, "readiness")).isEqualTo(200);
         }
     }
 
@@ -108,11 +111,11 @@ final class SpringBootHealthIT {
                         (source == OwnService.class ? "own" : "camel.component.redlock") + ".nodes="
                                 + nodes.addresses())
                 .run()) {
-            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 200);
+            await().atMost(TIMEOUT).until(() -> status(application, "readiness") == 200);
 
             nodes.forEach(RedisNode::kill);
 
-            await().atMost(PATIENCE).until(() -> status(application, "readiness") == 503);
+            await().atMost(TIMEOUT).until(() -> status(application, "readiness") == 503);
             assertThat(status(application, "")).isEqualTo(200);
         }
     }
@@ -121,7 +124,7 @@ final class SpringBootHealthIT {
     void overallHealthDescribesTheMemberAndStaysUpWithoutProbes(RedisNodes nodes) {
         try (ConfigurableApplicationContext application =
                 start(nodes, "management.endpoint.health.probes.enabled=false")) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(JsonParserFactory.getJsonParser()
                                     .parseMap(get(application, "").body()))
                             .isEqualTo(Map.of(
@@ -135,7 +138,7 @@ final class SpringBootHealthIT {
             HealthCheck check = HealthCheckRegistry.get(application.getBean(CamelContext.class))
                     .getCheck("redlock")
                     .orElseThrow();
-            await().atMost(PATIENCE).until(() -> check.callReadiness().getState() == HealthCheck.State.DOWN);
+            await().atMost(TIMEOUT).until(() -> check.callReadiness().getState() == HealthCheck.State.DOWN);
             assertThat(status(application, "")).isEqualTo(200);
             assertThat(get(application, "").body())
                     .contains("redlock: NO QUORUM")

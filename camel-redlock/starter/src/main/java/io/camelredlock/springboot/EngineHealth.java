@@ -7,21 +7,28 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheckRegistry;
 
-/** Describes each engine in one line. Anybody may read the line, so it names no hosts, members or errors. */
-final class HealthSummary {
+/** The health checks of the engines in a Camel context. */
+final class EngineHealth {
 
-    private HealthSummary() {}
+    private EngineHealth() {}
 
-    static Stream<String> of(CamelContext context) {
+    /** The checks that the application has neither disabled nor excluded. */
+    static Stream<HealthCheck> checks(CamelContext context) {
         HealthCheckRegistry registry = HealthCheckRegistry.get(context);
         if (registry == null) {
             return Stream.empty();
         }
         return registry.stream()
                 .filter(check -> check.getClass().getName().startsWith(RedlockClusterService.class.getPackageName()))
-                .filter(check -> check.isEnabled() && !registry.isExcluded(check))
+                .filter(check -> check.isEnabled() && !registry.isExcluded(check));
+    }
+
+    /** Describes each engine in one line. Anybody may read the line, so it names no hosts, members or errors. */
+    static Stream<String> summaries(CamelContext context) {
+        return checks(context)
                 .map(check -> check.getId() + ": " + describe(check.call().getDetails()));
     }
 
