@@ -4,11 +4,13 @@ package io.camelredlock.springboot;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.spring.boot.cluster.ClusteredRouteControllerAutoConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -17,19 +19,25 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.OnPropertyListCondition;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Creates a cluster service if {@code camel.cluster.redlock.nodes} is set and the application defines none. With
- * {@code camel.cluster.redlock.enabled=true} and no nodes, the service uses {@code spring.data.redis}. Camel starts and
+ * {@code camel.cluster.redlock.enabled=true} and no nodes, the service uses the Redis of Spring Data. Camel starts and
  * stops it.
  */
-@AutoConfiguration(before = {CamelAutoConfiguration.class, ClusteredRouteControllerAutoConfiguration.class})
+@AutoConfiguration(
+        before = {CamelAutoConfiguration.class, ClusteredRouteControllerAutoConfiguration.class},
+        // Other auto-configurations register their connection details before these.
+        afterName = {
+            "org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration",
+            "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration"
+        })
 @ConditionalOnClass(CamelAutoConfiguration.class)
 @ConditionalOnProperty(prefix = RedlockClusterProperties.PREFIX, name = "enabled", matchIfMissing = true)
 @Conditional(RedlockClusterServiceAutoConfiguration.OnNodes.class)
@@ -39,13 +47,14 @@ final class RedlockClusterServiceAutoConfiguration {
     @Bean(destroyMethod = "") // Camel stops the service after the routes have drained
     @ConditionalOnMissingBean
     RedlockClusterService redlockClusterService(
-            RedlockClusterProperties properties, BeanFactory beans, Environment environment) {
+            RedlockClusterProperties properties, ConfigurableListableBeanFactory beans, Environment environment) {
         RedlockClusterService service = new RedlockClusterService();
         Map<String, String> options =
                 SpringOptions.read(environment, RedlockClusterProperties.PREFIX, RedlockClusterService.class);
         options.remove("nodes", "");
-        if (!options.containsKey("nodes") && SpringDataRedis.isAskedFor(environment)) {
-            SpringDataRedis.of(environment).applyTo(service, beans.getBeanProvider(SslBundles.class));
+        SpringDataSettings springData = new SpringDataSettings(beans, environment);
+        if (!options.containsKey("nodes") && springData.isAskedFor()) {
+            springData.applyTo(service, options.keySet());
         }
         service.setAttributes(properties.attributes());
         // Spring creates the Camel context after this bean, so the configurer cannot look up references.
@@ -65,16 +74,23 @@ final class RedlockClusterServiceAutoConfiguration {
     }
 
     /** Matches if nodes are set, as one value or as a list, or if the application opts for those of Spring Data. */
-    static final class OnNodes extends OnPropertyListCondition {
+    static final class OnNodes extends OnPropertyListCondition implements ConfigurationCondition {
 
         OnNodes() {
             super("camel.cluster.redlock.nodes", () -> ConditionMessage.forCondition("Redlock nodes"));
         }
 
+        /** The application's own connection details are not registered earlier. */
+        @Override
+        public ConfigurationPhase getConfigurationPhase() {
+            return ConfigurationPhase.REGISTER_BEAN;
+        }
+
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return SpringDataRedis.isAskedFor(context.getEnvironment())
-                    ? ConditionOutcome.match("camel.cluster.redlock.enabled is set, and spring.data.redis")
+            return new SpringDataSettings(Objects.requireNonNull(context.getBeanFactory()), context.getEnvironment())
+                            .isAskedFor()
+                    ? ConditionOutcome.match("camel.cluster.redlock.enabled is set, and Spring Data has a Redis")
                     : super.getMatchOutcome(context, metadata);
         }
     }

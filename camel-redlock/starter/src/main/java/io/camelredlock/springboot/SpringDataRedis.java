@@ -1,15 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
+import static org.springframework.util.StringUtils.hasLength;
+
 import io.camelredlock.component.RedlockClusterService;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 
@@ -22,11 +30,13 @@ record SpringDataRedis(
         @DefaultValue("6379") int port,
         @Nullable String username,
         @Nullable String password,
-        @Nullable Integer database,
+        @DefaultValue("0") Integer database,
         @DefaultValue Ssl ssl,
         @Nullable Servers sentinel,
         @Nullable Servers cluster,
         @Nullable Servers masterreplica) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpringDataRedis.class);
 
     /** Only Sentinels have a master's name and credentials of their own. */
     record Servers(
@@ -39,7 +49,7 @@ record SpringDataRedis(
             if (nodes.isEmpty()) {
                 throw new IllegalStateException("camel.cluster.redlock needs spring.data.redis." + kind + ".nodes");
             }
-            return kind + "://" + String.join(",", nodes);
+            return kind + "://" + nodes.stream().map(SpringDataRedis::bracketed).collect(Collectors.joining(","));
         }
 
         /** Omits the password. */
@@ -51,29 +61,29 @@ record SpringDataRedis(
 
     record Ssl(@Nullable Boolean enabled, @Nullable String bundle) {
 
+        /** An empty name turns TLS on in Spring Boot 3 only. */
         boolean used() {
-            return enabled == null ? bundle != null : enabled;
+            boolean isNamed = hasLength(bundle)
+                    || (bundle != null && SpringBootVersion.getVersion().startsWith("3."));
+            return enabled == null ? isNamed : enabled;
+        }
+
+        Optional<SslBundle> find(ObjectProvider<SslBundles> bundles) {
+            return Optional.ofNullable(bundle)
+                    .filter(name -> used() && !name.isEmpty())
+                    .map(name -> bundles.getObject().getBundle(name));
         }
     }
 
-    /** The application must enable the service explicitly: one that uses Redis as a cache gets no cluster service. */
-    static boolean isAskedFor(Environment environment) {
-        return environment.getProperty("camel.cluster.redlock.enabled", Boolean.class, false)
-                && Binder.get(environment)
-                        .bind("spring.data.redis", SpringDataRedis.class)
-                        .isBound();
+    static boolean isSet(Environment environment) {
+        return Binder.get(environment)
+                .bind("spring.data.redis", SpringDataRedis.class)
+                .isBound();
     }
 
-    static SpringDataRedis of(Environment environment) {
+    static SpringDataRedis of(Environment environment, Set<String> ownOptions) {
         SpringDataRedis redis = Binder.get(environment).bindOrCreate("spring.data.redis", SpringDataRedis.class);
-        if (redis.masterreplica != null) {
-            throw new IllegalStateException("camel.cluster.redlock cannot use spring.data.redis.masterreplica."
-                    + " Set camel.cluster.redlock.nodes to the master, or use Sentinel");
-        }
-        if (redis.sentinel != null && redis.sentinel.master().isBlank()) {
-            throw new IllegalStateException("camel.cluster.redlock needs spring.data.redis.sentinel.master");
-        }
-        return redis.url == null ? redis : redis.at(address(redis.url));
+        return redis.url == null ? redis : redis.at(address(redis.url), ownOptions);
     }
 
     /** A refusal does not repeat the URL, which may hold a password. */
@@ -93,16 +103,24 @@ record SpringDataRedis(
                 + " percent-encoded and a host name without underscores");
     }
 
-    private SpringDataRedis at(URI address) {
+    /**
+     * Spring Data reads the database and the login from the URL alone. Release 0.2.0 took what the URL lacks from the other properties,
+     * and its members must stay in one election with today's.
+     */
+    private SpringDataRedis at(URI address, Set<String> ownOptions) {
         String[] user = address.getUserInfo() == null
                 ? new String[0]
                 : address.getUserInfo().split(":", 2);
-        String path = address.getPath() == null ? "" : address.getPath().replace("/", "");
+        boolean hasUsername = user.length == 2 && !user[0].isEmpty();
+        String path = address.getPath().replace("/", "");
+        warnIf(!hasUsername && hasLength(username), "username", ownOptions);
+        warnIf(user.length == 0 && hasLength(password), "password", ownOptions);
+        warnIf(path.isEmpty() && database != 0 && hasDatabases(), "database", ownOptions);
         return new SpringDataRedis(
                 null,
                 address.getHost(),
                 address.getPort() < 0 ? 6379 : address.getPort(),
-                user.length < 2 || user[0].isEmpty() ? username : user[0],
+                hasUsername ? user[0] : username,
                 user.length == 0 ? password : user[user.length - 1],
                 path.isEmpty() ? database : Integer.valueOf(path),
                 new Ssl("rediss".equals(address.getScheme()) || ssl.used(), ssl.bundle()),
@@ -111,35 +129,59 @@ record SpringDataRedis(
                 masterreplica);
     }
 
-    void applyTo(RedlockClusterService service, ObjectProvider<SslBundles> bundles) {
+    private static void warnIf(boolean isUsed, String property, Set<String> ownOptions) {
+        if (isUsed && !ownOptions.contains(property)) {
+            LOG.warn(
+                    "Spring Data ignores spring.data.redis.{} beside spring.data.redis.url, but the cluster service uses it."
+                            + " Move the value to camel.cluster.redlock.{} to keep it. Remove it only if no member works with it",
+                    property,
+                    property);
+        }
+    }
+
+    /** Like Spring Data, it ignores a username without a password, and the database of a Redis Cluster. */
+    void applyTo(RedlockClusterService service, Optional<SslBundle> bundle, Set<String> ownOptions) {
         service.setNodes(nodes());
-        Optional.ofNullable(username).ifPresent(service::setUsername);
-        Optional.ofNullable(password).ifPresent(service::setPassword);
-        if (sentinel != null) {
+        if (!ownOptions.contains("credentialsProvider") && (hasLength(password) || ownOptions.contains("password"))) {
+            Optional.ofNullable(username).ifPresent(service::setUsername);
+            Optional.ofNullable(password).ifPresent(service::setPassword);
+        }
+        if (sentinel != null && (hasLength(sentinel.password()) || ownOptions.contains("sentinelPassword"))) {
             Optional.ofNullable(sentinel.username()).ifPresent(service.getConfiguration()::setSentinelUsername);
             Optional.ofNullable(sentinel.password()).ifPresent(service.getConfiguration()::setSentinelPassword);
         }
-        // Spring Data, too, ignores the database on a Redis Cluster.
-        if (database != null && (sentinel != null || cluster == null)) {
+        if (hasDatabases()) {
             service.setDatabase(database);
         }
-        if (ssl.used() && ssl.bundle() != null) {
-            service.setSslContextParameters(
-                    new SslBundleParameters(bundles.getObject().getBundle(ssl.bundle())));
-        }
+        bundle.map(SslBundleParameters::new).ifPresent(service::setSslContextParameters);
+    }
+
+    private boolean hasDatabases() {
+        return sentinel != null || cluster == null;
     }
 
     /** In Spring Boot's order of precedence. */
     private String nodes() {
         String scheme = ssl.used() ? "rediss-" : "redis-";
+        if (sentinel != null && sentinel.master().isBlank()) {
+            throw new IllegalStateException("camel.cluster.redlock needs spring.data.redis.sentinel.master");
+        }
         if (sentinel != null) {
             return scheme + sentinel.addresses("sentinel") + "#" + sentinel.master();
         }
         if (cluster != null) {
             return scheme + cluster.addresses("cluster");
         }
-        boolean bareIpv6 = host.contains(":") && !host.startsWith("[");
-        return (ssl.used() ? "rediss://" : "") + (bareIpv6 ? "[" + host + "]" : host) + ":" + port;
+        if (masterreplica != null) {
+            throw new IllegalStateException("camel.cluster.redlock cannot use Spring Data's masterreplica nodes."
+                    + " Set camel.cluster.redlock.nodes to the master, or use Sentinel");
+        }
+        return (ssl.used() ? "rediss://" : "") + bracketed(host + ":" + port);
+    }
+
+    /** Spring Boot also accepts an IPv6 address without brackets. */
+    private static String bracketed(String address) {
+        return address.replaceFirst("^([^\\[/]*:[^/]*):(\\d+)$", "[$1]:$2");
     }
 
     /** Omits the secrets. */

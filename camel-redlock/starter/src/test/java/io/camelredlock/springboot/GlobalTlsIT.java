@@ -13,9 +13,11 @@ import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import org.apache.camel.CamelContext;
 import org.apache.camel.main.Main;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.spring.boot.security.CamelSSLAutoConfiguration;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -139,6 +142,35 @@ final class GlobalTlsIT {
                 .run(beans -> {
                     assertThat(beans).hasNotFailed();
                     assertThat(clientSendsACommand()).isEqualTo(bundle);
+                });
+    }
+
+    /** The certificate is for the IP address only. */
+    @ParameterizedTest
+    @CsvSource({"cluster, true", "cluster, false", "component, true", "component, false"})
+    void withAHostnameVerifierBean(String owner, boolean verifier) {
+        String prefix = "camel." + owner + ".redlock.";
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        RedlockClusterServiceAutoConfiguration.class,
+                        RedlockComponentAutoConfiguration.class,
+                        ServiceRegistrationAutoConfiguration.class,
+                        CamelSSLAutoConfiguration.class,
+                        CamelAutoConfiguration.class))
+                .withBean("names", HostnameVerifier.class, () -> (host, session) -> host.equals("localhost"))
+                .withPropertyValues(
+                        prefix + "nodes=rediss://localhost:" + server.getLocalPort(),
+                        prefix + "connect-timeout=60s",
+                        prefix + "use-global-ssl-context-parameters=true",
+                        verifier ? prefix + "hostname-verifier=#bean:names" : "",
+                        "camel.ssl.config.trust-managers.key-store.resource=" + store(),
+                        "camel.ssl.config.trust-managers.key-store.password=" + PASSWORD)
+                .run(beans -> {
+                    beans.getBean(CamelContext.class)
+                            .getEndpoint("redlock:orders")
+                            .createProducer()
+                            .start();
+                    assertThat(clientSendsACommand()).isEqualTo(verifier);
                 });
     }
 

@@ -1,21 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.testkit.RedisBackend;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.builder.RouteBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** An application leads with only the settings that it has for Spring Data. */
+@Tag("slow")
 final class SpringDataRedisIT {
 
     private final RedisNodes.Builder redis =
@@ -38,21 +45,52 @@ final class SpringDataRedisIT {
         }
     }
 
+    /** As with {@code @ServiceConnection}, a bean replaces the server of the application's properties. */
+    @Test
+    void leadsOnTheServerOfADetailsBean() {
+        try (RedisNodes nodes = redis.nodes(2).unknown().start()) {
+            Map<String, ?> server =
+                    Map.of("host", nodes.get(1).host(), "port", nodes.get(1).port());
+            Map<String, ?> details = Map.of("standalone", server, "password", "secret");
+            ApplicationContextInitializer<GenericApplicationContext> bean =
+                    context -> SpringData.registerDetails(context, details);
+
+            try (ConfigurableApplicationContext application = application(
+                            "spring.data.redis.url=redis://" + nodes.get(0).address())
+                    .initializers(bean)
+                    .run("--spring.autoconfigure.exclude=")) {
+                application.getBean(StringRedisTemplate.class).opsForValue().set("cached", "1");
+                awaitLeadership(application);
+
+                assertThat(nodes.get(1).keys()).contains("cached", "redlock-leader:reports");
+                assertThat(nodes.get(0).keys()).isEmpty();
+            }
+        }
+    }
+
     private static String hosts(RedisNodes nodes) {
         return nodes.addresses().replaceAll(".*://|#.*", "");
     }
 
     private static void assertLeads(String... properties) {
-        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(LeaderRoute.class)
+        try (ConfigurableApplicationContext application =
+                application(properties).run()) {
+            awaitLeadership(application);
+        }
+    }
+
+    private static SpringApplicationBuilder application(String... properties) {
+        return new SpringApplicationBuilder(LeaderRoute.class)
                 .web(WebApplicationType.NONE)
                 .properties(properties)
                 .properties(
                         "spring.data.redis.password=secret",
                         "camel.cluster.redlock.enabled=true",
-                        "camel.cluster.redlock.ttl=4s")
-                .run()) {
-            await().atMost(Duration.ofSeconds(60)).untilTrue(application.getBean(LeaderRoute.class).ran);
-        }
+                        "camel.cluster.redlock.ttl=4s");
+    }
+
+    private static void awaitLeadership(ConfigurableApplicationContext application) {
+        await().atMost(Duration.ofSeconds(60)).untilTrue(application.getBean(LeaderRoute.class).ran);
     }
 
     @Configuration(proxyBeanMethods = false)

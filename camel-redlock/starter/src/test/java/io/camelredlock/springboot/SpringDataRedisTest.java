@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.util.Throwables.getStackTrace;
 
 import io.camelredlock.component.RedlockClusterService;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.type.AnnotationMetadata;
+import redis.clients.jedis.RedisCredentialsProvider;
 
 final class SpringDataRedisTest {
 
@@ -54,6 +61,42 @@ final class SpringDataRedisTest {
                         .returns("locks", RedlockClusterService::getUsername)
                         .returns("secret", RedlockClusterService::getPassword)
                         .returns(2, RedlockClusterService::getDatabase));
+    }
+
+    @Test
+    void theServicesCredentialsProviderReplacesTheLogin() {
+        with("host=r1 username=app password=secret")
+                .withBean("tokens", RedisCredentialsProvider.class, () -> () -> null)
+                .withPropertyValues("camel.cluster.redlock.credentials-provider=tokens")
+                .run(context -> assertThat(context.getBean(RedlockClusterService.class))
+                        .returns(null, RedlockClusterService::getUsername)
+                        .returns(null, RedlockClusterService::getPassword));
+    }
+
+    @Test
+    void theServicesPasswordCompletesTheLogin() {
+        with("host=r1 username=app database=")
+                .withPropertyValues("camel.cluster.redlock.password=secret")
+                .run(context -> assertThat(context.getBean(RedlockClusterService.class))
+                        .returns("app", RedlockClusterService::getUsername)
+                        .returns("secret", RedlockClusterService::getPassword));
+    }
+
+    @Test
+    void detailsForACacheMakeNoClusterService() {
+        application
+                .withInitializer(context -> SpringData.registerDetails((BeanDefinitionRegistry) context, Map.of()))
+                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(RedlockClusterService.class));
+    }
+
+    @Test
+    void findsDetailsThatAConfigurationClassDefines() {
+        application
+                .withPropertyValues(ASKED_FOR)
+                .withUserConfiguration(OwnDetails.class)
+                .run(context -> assertThat(
+                                context.getBean(RedlockClusterService.class).getNodes())
+                        .isEqualTo("b:7001"));
     }
 
     @Test
@@ -143,5 +186,19 @@ final class SpringDataRedisTest {
                 .withPropertyValues(ASKED_FOR)
                 .withPropertyValues(
                         settings.replaceAll("\\S+", "spring.data.redis.$0").split(" "));
+    }
+
+    /** Registers the bean as late as a {@code @Bean} method would, which could name the type of only one Spring Boot. */
+    @Configuration(proxyBeanMethods = false)
+    @Import(OwnDetails.Registrar.class)
+    static class OwnDetails {
+
+        static final class Registrar implements ImportBeanDefinitionRegistrar {
+
+            @Override
+            public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+                SpringData.registerDetails(registry, Map.of("standalone", Map.of("host", "b", "port", 7001)));
+            }
+        }
     }
 }

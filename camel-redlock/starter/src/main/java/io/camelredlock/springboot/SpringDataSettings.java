@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import io.camelredlock.component.RedlockClusterService;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Finds the settings with which Spring Data reaches Redis: a bean with connection details, or else the properties. */
+record SpringDataSettings(ConfigurableListableBeanFactory beans, Environment environment) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpringDataSettings.class);
+
+    private static final List<String> DETAILS = List.of(
+            "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails",
+            "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails");
+
+    private static final List<String> OVERRIDES = List.of(
+            "org.springframework.data.redis.connection.RedisConfiguration",
+            "org.springframework.data.redis.connection.RedisConnectionFactory");
+
+    /** The application must enable the service explicitly: one that uses Redis as a cache gets no cluster service. */
+    boolean isAskedFor() {
+        return environment.getProperty("camel.cluster.redlock.enabled", Boolean.class, false)
+                && (detailsType().isPresent() || SpringDataRedis.isSet(environment));
+    }
+
+    /** The options that the application has set for the service will replace these settings. */
+    void applyTo(RedlockClusterService service, Set<String> ownOptions) {
+        Optional<Class<?>> details = detailsType();
+        if (details.isPresent()) {
+            RedisDetailsBean bean = new RedisDetailsBean(beans.getBean(details.get()), details.get());
+            bean.applyTo(service, environment, ownOptions);
+            LOG.info("The cluster service uses {}, as the {} bean says", service.getNodes(), bean);
+        } else {
+            SpringDataRedis redis = SpringDataRedis.of(environment, ownOptions);
+            redis.applyTo(service, redis.ssl().find(beans.getBeanProvider(SslBundles.class)), ownOptions);
+        }
+        // Following these beans would move a member away from the servers on which those of release 0.2.0 elect.
+        List<String> overrides =
+                present(OVERRIDES).flatMap(this::applicationBeans).toList();
+        if (!overrides.isEmpty()) {
+            LOG.warn(
+                    "The cluster service uses {}. Spring Data may use another server, because the application defines the beans {}."
+                            + " Set camel.cluster.redlock.nodes to confirm the server and end this warning",
+                    service.getNodes(),
+                    overrides);
+        }
+    }
+
+    private Optional<Class<?>> detailsType() {
+        return present(DETAILS)
+                .filter(type -> applicationBeans(type).findAny().isPresent())
+                .findFirst();
+    }
+
+    private Stream<Class<?>> present(List<String> types) {
+        ClassLoader loader = beans.getBeanClassLoader();
+        return types.stream()
+                .filter(name -> ClassUtils.isPresent(name, loader))
+                .map(name -> ClassUtils.resolveClassName(name, loader));
+    }
+
+    /** Leaves out the beans that Spring Boot's auto-configuration derives from the properties. Creates no bean. */
+    private Stream<String> applicationBeans(Class<?> type) {
+        return Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false))
+                .filter(name -> !isAutoConfigured(name));
+    }
+
+    private boolean isAutoConfigured(String name) {
+        try {
+            String factory = beans.getMergedBeanDefinition(name).getFactoryBeanName();
+            return factory != null && factory.startsWith("org.springframework.boot.");
+        } catch (NoSuchBeanDefinitionException registeredAsAnInstance) {
+            return false;
+        }
+    }
+}
