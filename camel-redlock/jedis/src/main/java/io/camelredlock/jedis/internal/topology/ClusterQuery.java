@@ -4,7 +4,6 @@ package io.camelredlock.jedis.internal.topology;
 import io.camelredlock.jedis.internal.connection.Cause;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.MissingPermission;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -14,11 +13,11 @@ import redis.clients.jedis.util.SafeEncoder;
 /** Asks one node of a Redis Cluster for the owners of all cells. Confined to the thread of its witness. */
 final class ClusterQuery implements Witness.Query<ClusterView> {
 
-    private final NodeAddress address;
+    private final boolean tls;
     private final CredentialsSource credentials;
 
-    ClusterQuery(NodeAddress address, CredentialsSource credentials) {
-        this.address = address;
+    ClusterQuery(boolean tls, CredentialsSource credentials) {
+        this.tls = tls;
         this.credentials = credentials;
     }
 
@@ -38,7 +37,7 @@ final class ClusterQuery implements Witness.Query<ClusterView> {
         if (reply instanceof JedisDataException error) {
             throw new JedisConnectionException(explain(error));
         }
-        return ClusterView.parse(String.valueOf(SafeEncoder.encodeObject(reply)), address, askedNanos);
+        return ClusterView.parse(String.valueOf(SafeEncoder.encodeObject(reply)), tls);
     }
 
     private static String explain(JedisDataException error) {

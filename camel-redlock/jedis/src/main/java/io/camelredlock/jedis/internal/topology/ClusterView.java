@@ -4,95 +4,80 @@ package io.camelredlock.jedis.internal.topology;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * One reply to {@code CLUSTER NODES} (S-K2). Immutable.
+ * What one node says in its reply to {@code CLUSTER NODES} (S-K2). Immutable.
  *
- * @param reports the owner of each cell that has one
- * @param witnesses the nodes to ask according to this reply. It includes the answering node only if that is the whole cluster, so the
- *     client stops asking a node that all others have forgotten
- * @param nodeIds the ids of all nodes that the answering one knows
- * @param askedNanos when the client began to ask
+ * @param selfId the id of the answering node
+ * @param nodes the addresses of each node that it knows, itself included, by id. An announced host name comes before the IP address
+ * @param owners the owner of each cell that has one
  */
-record ClusterView(
-        Map<Cell, WitnessReport> reports, List<NodeAddress> witnesses, List<String> nodeIds, long askedNanos) {
+record ClusterView(String selfId, Map<String, List<NodeAddress>> nodes, Map<Cell, Owner> owners) {
 
-    /** Reads the reply of the node at that address. */
-    static ClusterView parse(String reply, NodeAddress asked, long askedNanos) {
-        List<Line> nodes = reply.lines()
-                .map(line -> new Line(List.of(line.split(" "))))
-                .filter(Line::isMember)
-                .toList();
-        Line self = nodes.stream()
-                .filter(node -> node.has("myself"))
-                .findFirst()
-                .orElseThrow(() -> new JedisConnectionException("its reply to CLUSTER NODES does not include itself"));
-        Map<Cell, WitnessReport> reports = new EnumMap<>(Cell.class);
-        List<NodeAddress> witnesses = new ArrayList<>();
-        for (Line node : nodes) {
-            if (node.has("noaddr")) {
+    /** A master and its configuration epoch. */
+    record Owner(String id, String epoch) {}
+
+    // The fields of a line: id, ip:port@bus[,hostname], flags, master, ping, pong, epoch, link, slots…
+    private static final int ID = 0;
+    private static final int ADDRESS = 1;
+    private static final int FLAGS = 2;
+    private static final int EPOCH = 6;
+    private static final int FIRST_SLOTS = 8;
+
+    static ClusterView parse(String reply, boolean tls) {
+        String selfId = "";
+        Map<String, List<NodeAddress>> nodes = new HashMap<>();
+        Map<Cell, Owner> owners = new EnumMap<>(Cell.class);
+        for (String line : reply.lines().toList()) {
+            String[] fields = line.split(" ", -1);
+            if (fields.length < FIRST_SLOTS || fields[FLAGS].contains("handshake")) {
                 continue;
             }
-            // A node may not know its own address.
-            NodeAddress address = node.equals(self) ? asked : node.address(asked.tls());
-            if (!node.equals(self) || nodes.size() == 1) {
-                witnesses.add(address);
+            if (fields[FLAGS].contains("myself")) {
+                selfId = fields[ID];
             }
-            WitnessReport report =
-                    new WitnessReport(self.id(), new Master(address, node.epoch()), nodes.size(), askedNanos);
-            Stream.of(Cell.values()).filter(cell -> node.owns(cell.slot())).forEach(cell -> reports.put(cell, report));
+            nodes.put(fields[ID], fields[FLAGS].contains("noaddr") ? List.of() : addresses(fields[ADDRESS], tls));
+            for (Cell cell : Cell.values()) {
+                if (owns(fields, cell.slot())) {
+                    owners.put(cell, new Owner(fields[ID], fields[EPOCH]));
+                }
+            }
         }
-        return new ClusterView(reports, witnesses, nodes.stream().map(Line::id).toList(), askedNanos);
+        if (selfId.isEmpty()) {
+            throw new JedisConnectionException("its reply to CLUSTER NODES does not include itself");
+        }
+        return new ClusterView(selfId, nodes, owners);
     }
 
-    Optional<WitnessReport> report(Cell cell) {
-        return Optional.ofNullable(reports.get(cell));
+    /** A node that has met no other does not know its own IP address. */
+    private static List<NodeAddress> addresses(String field, boolean tls) {
+        String[] names = field.toLowerCase(Locale.ROOT).split(",", -1);
+        String endpoint = names[0].split("@", -1)[0];
+        int colon = endpoint.lastIndexOf(':');
+        int port = Integer.parseInt(endpoint.substring(colon + 1));
+        List<NodeAddress> addresses = new ArrayList<>();
+        if (names.length > 1 && !names[1].isEmpty()) {
+            addresses.add(new NodeAddress(names[1], port, tls));
+        }
+        if (colon > 0) {
+            addresses.add(new NodeAddress(endpoint.substring(0, colon), port, tls));
+        }
+        return addresses;
     }
 
-    /** The fields {@code id ip:port@bus[,hostname] flags master ping pong epoch link slots…}. */
-    private record Line(List<String> fields) {
-
-        private static final int FIRST_SLOTS = 8;
-
-        boolean isMember() {
-            return fields.size() >= FIRST_SLOTS && !has("handshake");
+    /** Entries in brackets describe a migration, which does not change the owner until it ends. */
+    private static boolean owns(String[] fields, int slot) {
+        for (int i = FIRST_SLOTS; i < fields.length && !fields[i].startsWith("["); i++) {
+            String[] ends = fields[i].split("-", -1);
+            if (Integer.parseInt(ends[0]) <= slot && slot <= Integer.parseInt(ends[ends.length - 1])) {
+                return true;
+            }
         }
-
-        String id() {
-            return fields.get(0);
-        }
-
-        boolean has(String flag) {
-            return List.of(fields.get(2).split(",")).contains(flag);
-        }
-
-        String epoch() {
-            return fields.get(6);
-        }
-
-        /** Prefers an announced host name, because certificates are issued for it. */
-        NodeAddress address(boolean tls) {
-            String[] names = fields.get(1).toLowerCase(Locale.ROOT).split(",", -1);
-            String endpoint = names[0].split("@", -1)[0];
-            int colon = endpoint.lastIndexOf(':');
-            String host = names.length > 1 && !names[1].isEmpty() ? names[1] : endpoint.substring(0, colon);
-            return new NodeAddress(host, Integer.parseInt(endpoint.substring(colon + 1)), tls);
-        }
-
-        /** Entries in brackets describe a migration, which does not change the owner until it ends. */
-        boolean owns(int slot) {
-            return fields.stream()
-                    .skip(FIRST_SLOTS)
-                    .filter(range -> !range.startsWith("["))
-                    .map(range -> range.split("-", -1))
-                    .anyMatch(ends ->
-                            Integer.parseInt(ends[0]) <= slot && slot <= Integer.parseInt(ends[ends.length - 1]));
-        }
+        return false;
     }
 }

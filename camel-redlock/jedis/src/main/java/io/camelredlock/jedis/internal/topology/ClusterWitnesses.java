@@ -3,78 +3,94 @@ package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Discovers and asks all nodes of one Redis Cluster, once for all three cells (S-K2). Safe for use by several threads. */
 public final class ClusterWitnesses {
 
     private static final int MOST_DESCRIBED = 9;
+    private static final String SHARED_MASTER =
+            "one master owns several of the slots 2727, 8193 and 13650, so its fail-over ends all leases;"
+                    + " move them to three shards";
 
     private final NodeUri uri;
     private final TopologySettings settings;
     private final List<CellLocator> cells;
+    private final ClusterVotes votes;
     private final Map<NodeAddress, Witness<ClusterView>> witnesses = new LinkedHashMap<>();
-    private final TroubleLog trouble;
+    private final TroubleLog log;
     private final Set<Cell> closed = new HashSet<>();
-    private Set<String> nodeIds = Set.of();
-    private volatile boolean isAmbiguous;
-    private volatile String remark = "";
+    private volatile String advice = "";
 
     public ClusterWitnesses(NodeUri uri, TopologySettings settings) {
         this.uri = uri;
         this.settings = settings;
         this.cells = Stream.of(Cell.values()).map(CellLocator::new).toList();
-        this.trouble = new TroubleLog(uri.toString(), "", "");
+        this.votes = new ClusterVotes(uri.addresses(), settings.engine().shortestMaxTtl());
+        this.log = new TroubleLog(uri.toString(), "is short of nodes", "has all its nodes again");
     }
 
     public MasterLocator locator(Cell cell) {
         return cells.get(List.of(Cell.values()).indexOf(cell));
     }
 
-    private synchronized void recount() {
-        identify();
-        discover();
-        boolean isComplete = !isPending(witnesses.keySet());
-        List<ClusterView> views = isAmbiguous ? List.of() : ownViews();
-        for (CellLocator locator : cells) {
-            locator.count(
-                    views.stream()
-                            .flatMap(view -> view.report(locator.cell).stream())
-                            .toList(),
-                    isComplete);
+    private synchronized void asked(Witness<ClusterView> witness, @Nullable ClusterView view, long askedNanos) {
+        NodeAddress address = witness.address();
+        if (!witness.equals(witnesses.get(address))) {
+            return;
         }
-        List<Master> masters = masters();
-        remark = Set.copyOf(masters).size() == masters.size()
-                ? ""
-                : "one master owns several of the slots 2727, 8193 and 13650, so its fail-over ends all leases;"
-                        + " move them to three shards";
-        if (!remark.isEmpty()) {
-            trouble.mentionOnce(remark);
+        boolean isCountDue = view == null ? votes.failed(address) : votes.answered(address, view, askedNanos);
+        if (isCountDue) {
+            recount();
         }
     }
 
-    /**
-     * Keeps to one cluster. The address of a dead node may pass to a node of another cluster, whose majority must not give a
-     * mandate. Only a configured address can introduce a new cluster, and only after the known one has fallen silent.
-     */
-    private void identify() {
-        List<ClusterView> configured = freshViews(uri.addresses()).toList();
-        List<ClusterView> own = ownViews();
-        if (!own.isEmpty()) {
-            nodeIds = own.stream().flatMap(view -> view.nodeIds().stream()).collect(Collectors.toSet());
-        } else if (!configured.isEmpty()) {
-            nodeIds = Set.copyOf(configured.get(0).nodeIds());
+    private void recount() {
+        votes.update(settings.now());
+        discover();
+        boolean isComplete = witnesses.keySet().stream().noneMatch(votes::isPending);
+        cells.forEach(locator -> locator.count(votes.reports(locator.cell), isComplete));
+        if (isComplete) {
+            advise();
         }
-        isAmbiguous = !configured.stream().allMatch(this::isOwn);
+    }
+
+    private void advise() {
+        String shortage = shortage();
+        if (shortage.isEmpty()) {
+            log.over();
+        } else {
+            log.failing(shortage, settings.now());
+        }
+        List<Master> masters = masters();
+        boolean sharesMaster = Set.copyOf(masters).size() < masters.size();
+        if (sharesMaster) {
+            log.mentionOnce(SHARED_MASTER);
+        }
+        advice = Stream.of(shortage, sharesMaster ? SHARED_MASTER : "")
+                .filter(words -> !words.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Failed nodes stay in the count, or two majorities might not share a node. So the operator must remove them. */
+    private String shortage() {
+        List<String> silent = votes.silentIds();
+        if (silent.isEmpty()) {
+            return "";
+        }
+        int size = votes.size();
+        return (size - silent.size()) + " of " + size + " cluster nodes answer, and locks need " + (size / 2 + 1)
+                + "; start the others, or send CLUSTER FORGET to all nodes for each that is gone for good ("
+                + silent.stream().limit(MOST_DESCRIBED).collect(Collectors.joining(", "))
+                + (silent.size() > MOST_DESCRIBED ? " and more)" : ")");
     }
 
     /** Drops the configured addresses once all is well: they are usually other names of nodes that are asked anyway. */
@@ -82,15 +98,17 @@ public final class ClusterWitnesses {
         if (closed.size() == cells.size()) {
             return;
         }
-        Set<NodeAddress> wanted = new HashSet<>();
-        ownViews().forEach(view -> wanted.addAll(view.witnesses()));
-        if (isAmbiguous || isPending(uri.addresses()) || masters().size() < cells.size()) {
+        Set<NodeAddress> wanted = new HashSet<>(votes.toAsk());
+        if (votes.isAmbiguous() || masters().size() < cells.size()) {
             wanted.addAll(uri.addresses());
-            wanted.addAll(witnesses.keySet());
+            // A name that once led to a node outside the cluster may lead to the right one by now.
+            seeds().forEach(Witness::reconnect);
         }
+        seeds().map(Witness::address).filter(votes::isPending).forEach(wanted::add);
         witnesses.forEach((address, witness) -> {
             if (!wanted.contains(address)) {
                 witness.close();
+                votes.forget(address);
             }
         });
         witnesses.keySet().retainAll(wanted);
@@ -98,37 +116,23 @@ public final class ClusterWitnesses {
                 address -> witnesses.computeIfAbsent(address, this::newWitness).start());
     }
 
+    private Stream<Witness<ClusterView>> seeds() {
+        return uri.addresses().stream().filter(witnesses::containsKey).map(witnesses::get);
+    }
+
     private Witness<ClusterView> newWitness(NodeAddress address) {
-        return new Witness<>(address, settings, new ClusterQuery(address, settings.credentials()), this::recount);
-    }
-
-    private boolean isPending(Collection<NodeAddress> addresses) {
-        return witnessesAt(addresses).anyMatch(Witness::isPending);
-    }
-
-    private List<ClusterView> ownViews() {
-        return freshViews(witnesses.keySet()).filter(this::isOwn).toList();
-    }
-
-    private boolean isOwn(ClusterView view) {
-        return !Collections.disjoint(nodeIds, view.nodeIds());
-    }
-
-    private Stream<ClusterView> freshViews(Collection<NodeAddress> addresses) {
-        return witnessesAt(addresses)
-                .flatMap(witness -> witness.view().stream())
-                .filter(view ->
-                        settings.isFresh(view.askedNanos()) && !view.reports().isEmpty());
-    }
-
-    private Stream<Witness<ClusterView>> witnessesAt(Collection<NodeAddress> addresses) {
-        return addresses.stream().filter(witnesses::containsKey).map(witnesses::get);
+        return new Witness<>(
+                address.announcedVia(uri.addresses()),
+                uri.addresses().contains(address),
+                settings,
+                new ClusterQuery(uri.tls(), settings.credentials()),
+                this::asked);
     }
 
     private List<Master> masters() {
         return cells.stream()
-                .flatMap(cell -> cell.mandate().stream())
-                .map(MasterLocator.Binding::master)
+                .flatMap(cell -> cell.term().stream())
+                .map(MajorityMaster.Term::master)
                 .toList();
     }
 
@@ -144,13 +148,27 @@ public final class ClusterWitnesses {
         }
     }
 
-    private synchronized String describe(Cell cell) {
-        Function<ClusterView, String> owner = view ->
-                view.report(cell).map(report -> "last named " + report.master()).orElse("knows no owner");
-        return witnesses.values().stream()
+    private synchronized String disagreement(CellLocator locator) {
+        String answers = witnesses.values().stream()
+                .sorted(Comparator.comparing(witness -> witness.address().toString()))
                 .limit(MOST_DESCRIBED)
-                .map(witness -> witness.describe(owner))
-                .collect(Collectors.joining("; "));
+                .map(witness -> witness.describe(votes.describe(witness.address(), locator.cell)))
+                .collect(Collectors.joining("; ", " (", ")"));
+        if (votes.isAmbiguous()) {
+            return "its addresses lead to more than one Redis Cluster" + answers + "; list nodes of one cluster only";
+        }
+        String shortage = shortage();
+        // If an announced address works, the announcements are not the cause.
+        boolean reachesAnnounced = votes.toAsk().stream()
+                .filter(address -> !uri.addresses().contains(address))
+                .map(witnesses::get)
+                .anyMatch(witness -> witness != null && !witness.isFailing());
+        boolean mayBeMisannounced = !shortage.isEmpty() && !reachesAnnounced;
+        return "no majority of the cluster's nodes names a master for slot " + locator.cell.slot()
+                + (shortage.isEmpty() ? "" : ": " + shortage) + answers
+                + (mayBeMisannounced
+                        ? "; if clients need other addresses (Docker, NAT), " + locator.announceAdvice()
+                        : "");
     }
 
     private final class CellLocator extends WitnessedLocator {
@@ -158,7 +176,7 @@ public final class ClusterWitnesses {
         private final Cell cell;
 
         CellLocator(Cell cell) {
-            super(uri.name() + cell.tag(), settings);
+            super(uri, cell.tag(), settings);
             this.cell = cell;
         }
 
@@ -169,7 +187,7 @@ public final class ClusterWitnesses {
 
         @Override
         public String remark() {
-            return remark;
+            return advice;
         }
 
         @Override
@@ -180,12 +198,7 @@ public final class ClusterWitnesses {
 
         @Override
         String disagreement() {
-            if (isAmbiguous) {
-                return "its addresses lead to more than one Redis Cluster (" + describe(cell)
-                        + "); list nodes of one cluster only";
-            }
-            return "no majority of the cluster's nodes names a master for slot " + cell.slot() + " (" + describe(cell)
-                    + "); if clients need other addresses (Docker, NAT), " + announceAdvice();
+            return ClusterWitnesses.this.disagreement(this);
         }
 
         @Override

@@ -1,22 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.internal.connection.NodeAddress;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Follows the master that a majority of a fixed list of Sentinels names. */
 public final class SentinelLocator extends WitnessedLocator {
 
-    private final NodeUri group;
     private final List<Witness<SentinelView>> sentinels;
+    private final SentinelVotes votes;
+    private final Set<NodeAddress> asked = new HashSet<>();
 
     public SentinelLocator(NodeUri group, TopologySettings settings) {
-        super(group.name(), settings);
-        this.group = group;
+        super(group, "", settings);
+        RedlockOptions engine = settings.engine();
+        this.votes = new SentinelVotes(group.addresses(), engine.longestMaxTtl().plus(engine.drift()));
         this.sentinels = group.addresses().stream()
                 .map(address -> new Witness<>(
-                        address, settings, new SentinelQuery(group, settings, this::refresh), this::recount))
+                        address, true, settings, new SentinelQuery(group, settings, this::refresh), this::asked))
                 .toList();
     }
 
@@ -32,9 +39,9 @@ public final class SentinelLocator extends WitnessedLocator {
     }
 
     @Override
-    String disagreement() {
+    synchronized String disagreement() {
         return sentinels.stream()
-                .map(sentinel -> sentinel.describe(this::describe))
+                .map(sentinel -> sentinel.describe(votes.describe(sentinel.address())))
                 .collect(Collectors.joining("; ", "no majority of the Sentinels names a master (", ")"));
     }
 
@@ -43,33 +50,19 @@ public final class SentinelLocator extends WitnessedLocator {
         return "correct 'sentinel monitor' and set replica-announce-ip and replica-announce-port";
     }
 
-    private synchronized void recount() {
-        boolean isComplete = sentinels.stream().noneMatch(Witness::isPending);
-        count(
-                views().filter(view -> view.objection(this::isListed).isEmpty())
-                        .map(SentinelView::report)
-                        .toList(),
-                isComplete);
-    }
-
-    private String describe(SentinelView view) {
-        if (addressesOf(view.report().witnessId()) > 1) {
-            return "another listed address leads to the same Sentinel";
+    @Override
+    synchronized void requireNamed(Master master, String runId) {
+        if (!votes.accepts(master, runId)) {
+            throw new JedisConnectionException("the Sentinels name the master by different addresses, and this one"
+                    + " leads to another server here");
         }
-        String objection = view.objection(this::isListed);
-        return objection.isEmpty() ? "last named " + view.report().master() : objection;
     }
 
-    private boolean isListed(SentinelView.Peer peer) {
-        return group.addresses().contains(peer.address()) || addressesOf(peer.id()) > 0;
-    }
-
-    private long addressesOf(String sentinelId) {
-        return views().filter(view -> view.report().witnessId().equals(sentinelId))
-                .count();
-    }
-
-    private Stream<SentinelView> views() {
-        return sentinels.stream().flatMap(sentinel -> sentinel.view().stream());
+    private synchronized void asked(Witness<SentinelView> sentinel, @Nullable SentinelView view, long askedNanos) {
+        if (view != null) {
+            votes.answered(sentinel.address(), view);
+        }
+        asked.add(sentinel.address());
+        count(votes.reports(), asked.size() == sentinels.size());
     }
 }

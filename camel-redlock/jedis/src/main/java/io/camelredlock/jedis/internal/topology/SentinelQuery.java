@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.internal.connection.Cause;
 import io.camelredlock.jedis.internal.connection.Credentials;
@@ -10,22 +9,28 @@ import io.camelredlock.jedis.internal.connection.MissingPermission;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
+import io.camelredlock.jedis.internal.topology.SentinelView.Peer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** Asks one Sentinel for the master of a group, and notices when the Sentinel restarts. Confined to the thread of its witness. */
+/** Asks one Sentinel for the master of a group. Confined to the thread of its witness. */
 final class SentinelQuery implements Witness.Query<SentinelView> {
+
+    /** A service that spreads connections at random over three Sentinels sends all of these to the first one once in 2,000 times. */
+    private static final int EXTRA_CONNECTIONS = 7;
 
     private final NodeUri group;
     private final TopologySettings settings;
     private final Runnable whenFailingOver;
-    private String runId = "";
     private String sentinelId = "";
-    private long settledNanos;
+    private SentinelView.Run run = new SentinelView.Run("", 0, 0);
+    private List<Peer> atSameAddress = List.of();
 
     SentinelQuery(NodeUri group, TopologySettings settings, Runnable whenFailingOver) {
         this.whenFailingOver = whenFailingOver;
@@ -35,15 +40,16 @@ final class SentinelQuery implements Witness.Query<SentinelView> {
 
     @Override
     public void greet(NodeConnection connection) {
-        JedisOptions options = settings.jedis();
-        Credentials own = new Credentials(options.sentinelUsername(), options.sentinelPassword());
-        // A refusal is harmless if the Sentinel has no password. Otherwise the next command fails.
-        connection.authenticate(own.isEmpty() ? settings.credentials().fetch() : own);
-        connection.send(RedisCommand.SENTINEL, "MYID");
+        sentinelId = logIn(connection);
         connection.send(RedisCommand.INFO, "server");
         connection.flush();
-        sentinelId = String.valueOf(read(connection));
-        identify(InfoReply.NONE.and(SafeEncoder.encode(String.valueOf(read(connection)))));
+        InfoReply info = InfoReply.NONE.and(SafeEncoder.encode(String.valueOf(read(connection))));
+        run = new SentinelView.Run(
+                info.field("run_id", "unknown"),
+                Long.parseLong(info.field("uptime_in_seconds", "0")),
+                settings.steadyNow());
+        atSameAddress =
+                group.addresses().size() == 1 ? findOthersAt(group.addresses().get(0)) : List.of();
     }
 
     @Override
@@ -52,53 +58,62 @@ final class SentinelQuery implements Witness.Query<SentinelView> {
                 && !connection.credentials().isEmpty()) {
             connection.authenticate(settings.credentials().latest());
         }
-        long settledForNanos = elapsedNanos() - settledNanos;
+        long steadyNanos = settings.steadyNow();
         connection.send(RedisCommand.SENTINEL, "SENTINELS", group.masterName());
         connection.send(RedisCommand.SENTINEL, "MASTER", group.masterName());
-        // During a fail-over SENTINEL MASTER shows the new epoch but still the old address.
+        // During a fail-over SENTINEL MASTER shows the new epoch but still the old address and run id.
         connection.send(RedisCommand.SENTINEL, "GET-MASTER-ADDR-BY-NAME", group.masterName());
         connection.flush();
-        List<SentinelView.Peer> peers = list(read(connection)).stream()
-                .map(peer -> peer(list(peer), settledForNanos))
+        List<Peer> peers = Stream.concat(list(read(connection)).stream().map(this::peer), atSameAddress.stream())
                 .toList();
         List<?> state = list(read(connection));
         if (field(state, "flags").matches(".*(o_down|failover_in_progress).*")) {
             whenFailingOver.run();
         }
-        List<?> address = list(read(connection));
-        Master master = new Master(address(address.get(0), address.get(1)), field(state, "config-epoch"));
+        List<?> named = list(read(connection));
+        Master master = new Master(address(named.get(0), named.get(1)), field(state, "config-epoch"));
+        boolean isSwitched = master.address().equals(address(field(state, "ip"), field(state, "port")));
         return new SentinelView(
                 new WitnessReport(sentinelId, master, group.addresses().size(), askedNanos),
-                settledForNanos >= 0,
+                run,
+                steadyNanos,
+                isSwitched ? field(state, "runid") : "",
+                Duration.ofMillis(Long.parseLong(field(state, "role-reported-time"))),
                 peers);
     }
 
-    /** Trusts the Sentinel's uptime only at the first contact; the client times later restarts by its own clock (S-M5). */
-    private void identify(InfoReply info) {
-        String found = info.field("run_id", "unknown");
-        if (!found.equals(runId)) {
-            // Redis subtracts two rounded times, so the uptime may be a second too long.
-            long uptime = runId.isEmpty() ? Math.max(0, Long.parseLong(info.field("uptime_in_seconds", "0")) - 1) : 0;
-            RedlockOptions engine = settings.engine();
-            settledNanos = elapsedNanos()
-                    + engine.longestMaxTtl()
-                            .plus(engine.drift())
-                            .minusSeconds(uptime)
-                            .toNanos();
-            runId = found;
+    /** Authenticates, and returns the Sentinel's id. */
+    private String logIn(NodeConnection connection) {
+        JedisOptions options = settings.jedis();
+        Credentials own = new Credentials(options.sentinelUsername(), options.sentinelPassword());
+        // A refusal is harmless if the Sentinel has no password. Otherwise the next command fails.
+        connection.authenticate(own.isEmpty() ? settings.credentials().fetch() : own);
+        connection.send(RedisCommand.SENTINEL, "MYID");
+        connection.flush();
+        return String.valueOf(read(connection));
+    }
+
+    /** Finds a service in front of Sentinels that do not know each other, because they were reset or name different masters. */
+    private List<Peer> findOthersAt(NodeAddress address) {
+        for (int i = 0; i < EXTRA_CONNECTIONS; i++) {
+            try (NodeConnection extra = new NodeConnection(address, settings.jedis(), false)) {
+                extra.open();
+                String id = logIn(extra);
+                if (!id.equals(sentinelId)) {
+                    return List.of(new Peer(id, address, 0, false));
+                }
+            }
         }
+        return List.of();
     }
 
-    private long elapsedNanos() {
-        return settings.ticker().nanos() - settings.ticker().doubtfulNanos();
-    }
-
-    private SentinelView.Peer peer(List<?> fields, long settledForNanos) {
-        long silentNanos = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(field(fields, "last-hello-message")));
-        return new SentinelView.Peer(
+    private Peer peer(Object entry) {
+        List<?> fields = list(entry);
+        return new Peer(
                 field(fields, "runid"),
                 address(field(fields, "ip"), field(fields, "port")),
-                silentNanos < settledForNanos);
+                TimeUnit.MILLISECONDS.toNanos(Long.parseLong(field(fields, "last-hello-message"))),
+                field(fields, "flags").matches(".*(s_down|disconnected).*"));
     }
 
     private NodeAddress address(Object host, Object port) {

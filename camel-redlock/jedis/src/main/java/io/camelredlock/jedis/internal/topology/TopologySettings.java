@@ -29,9 +29,9 @@ public record TopologySettings(
         return Collections.min(List.of(engine.ttl().dividedBy(8), LONGEST_WITNESS_PERIOD));
     }
 
-    /** Whether an answer to a question from that time can still support a lease (S-M2). */
-    boolean isFresh(long askedNanos) {
-        return now() - askedNanos < engine.shortestMaxTtl().toNanos();
+    /** Now, on a clock that leaves out possible steps of the wall clock. Waits use it. */
+    long steadyNow() {
+        return ticker.nanos() - ticker.doubtfulNanos();
     }
 
     long now() {

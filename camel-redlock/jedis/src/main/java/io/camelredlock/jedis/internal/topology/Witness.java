@@ -6,8 +6,6 @@ import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.Poller;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
-import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -26,39 +24,57 @@ final class Witness<V> {
         V ask(NodeConnection connection, long askedNanos);
     }
 
+    /** Receives the result of each question on the thread of the witness. The view is null if the question failed. */
+    interface Listener<V> {
+
+        void asked(Witness<V> witness, @Nullable V view, long askedNanos);
+    }
+
     private final NodeAddress address;
     private final TopologySettings settings;
     private final Query<V> query;
-    private final Runnable whenAsked;
+    private final Listener<V> listener;
     private final Poller poller;
-    private final TroubleLog trouble;
+    private final TroubleLog log;
+    private final boolean isConfigured;
     private volatile @Nullable NodeConnection connection;
-    private volatile @Nullable V view;
+    private volatile String failure = "";
+    private volatile boolean mustReconnect;
     private boolean hasAnswered;
 
-    Witness(NodeAddress address, TopologySettings settings, Query<V> query, Runnable whenAsked) {
+    /** An address that is not configured is one of several that a node announces, so it may fail from the start without a warning. */
+    Witness(
+            NodeAddress address,
+            boolean isConfigured,
+            TopologySettings settings,
+            Query<V> query,
+            Listener<V> listener) {
         this.address = address;
+        this.isConfigured = isConfigured;
         this.settings = settings;
         this.query = query;
-        this.whenAsked = whenAsked;
+        this.listener = listener;
         this.poller = new Poller(settings.threads(), settings.witnessPeriod(), this::poll);
-        this.trouble = new TroubleLog("Witness " + address, "names no master", "answers again");
+        this.log = new TroubleLog("Server " + address, "cannot be asked for the master", "answers again");
     }
 
-    /** The latest answer, however old it is. */
-    Optional<V> view() {
-        return Optional.ofNullable(view);
+    NodeAddress address() {
+        return address;
     }
 
-    /** Whether the first attempt to ask is still under way. */
-    boolean isPending() {
-        return view == null && trouble.cause().isEmpty();
+    boolean isFailing() {
+        return !failure.isEmpty();
     }
 
-    /** Describes the latest failure or answer for an operator. */
-    String describe(Function<V, String> answer) {
-        String cause = trouble.cause();
-        return address + ": " + (cause.isEmpty() ? view().map(answer).orElse("no answer yet") : cause);
+    /** Tells an operator why the latest question failed, or else what the answer was. */
+    String describe(String answer) {
+        String cause = failure;
+        return address + ": " + (cause.isEmpty() ? answer : cause);
+    }
+
+    /** Uses a new connection, and so a new look-up, for the next question. */
+    void reconnect() {
+        mustReconnect = true;
     }
 
     void start() {
@@ -75,22 +91,37 @@ final class Witness<V> {
     }
 
     private void poll() {
+        if (mustReconnect) {
+            mustReconnect = false;
+            disconnect();
+        }
         boolean wasConnected = connection != null;
+        long askedNanos = 0;
+        V view = null;
         try {
             NodeConnection open = connect();
-            view = query.ask(open, settings.now());
+            askedNanos = settings.now();
+            view = query.ask(open, askedNanos);
             hasAnswered = true;
-            trouble.over();
-        } catch (RuntimeException failure) {
+            failure = "";
+            log.over();
+        } catch (RuntimeException broken) {
             disconnect();
-            if (wasConnected) {
+            if (wasConnected || poller.isClosed()) {
                 // Servers close idle connections and those with expired tokens, so report only a failed new one.
                 poller.hurry();
-            } else if (!poller.isClosed()) {
-                trouble.failing(Cause.of(failure), settings.now());
+                return;
             }
+            failed(Cause.of(broken));
         }
-        whenAsked.run();
+        listener.asked(this, view, askedNanos);
+    }
+
+    private void failed(String cause) {
+        failure = cause;
+        if (isConfigured || hasAnswered) {
+            log.failing(cause, settings.now());
+        }
     }
 
     private NodeConnection connect() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import io.camelredlock.jedis.internal.topology.MajorityMaster.Term;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,15 +17,19 @@ abstract class WitnessedLocator implements MasterLocator {
 
     private static final Logger LOG = LoggerFactory.getLogger(WitnessedLocator.class);
 
+    private final NodeUri uri;
     private final String name;
     private final TopologySettings settings;
+    private final MajorityMaster majority;
     private final CountDownLatch firstResult = new CountDownLatch(1);
     private volatile Runnable wakeUp = () -> {};
-    private volatile @Nullable MandateBinding current;
+    private volatile @Nullable Master reached;
 
-    WitnessedLocator(String name, TopologySettings settings) {
-        this.name = name;
+    WitnessedLocator(NodeUri uri, String cellTag, TopologySettings settings) {
+        this.uri = uri;
+        this.name = uri.name() + cellTag;
         this.settings = settings;
+        this.majority = new MajorityMaster(settings.engine().shortestMaxTtl());
     }
 
     /** Says what each witness answered, when no majority agrees (S-M8). */
@@ -32,6 +37,9 @@ abstract class WitnessedLocator implements MasterLocator {
 
     /** Says which setting of the servers corrects an address that the client cannot reach. */
     abstract String announceAdvice();
+
+    /** Throws a {@link JedisConnectionException} if a connection to the master has reached a server that the witnesses do not mean. */
+    void requireNamed(Master master, String runId) {}
 
     @Override
     public final String name() {
@@ -51,7 +59,7 @@ abstract class WitnessedLocator implements MasterLocator {
         } catch (InterruptedException ignored) {
             // An interrupt only shortens the wait; the node tries again.
         }
-        return mandate().orElseThrow(() -> new JedisConnectionException(disagreement()));
+        return term().map(TermBinding::new).orElseThrow(() -> new JedisConnectionException(disagreement()));
     }
 
     @Override
@@ -59,50 +67,37 @@ abstract class WitnessedLocator implements MasterLocator {
         firstResult.countDown();
     }
 
-    /** The mandate that can support leases now. */
-    final Optional<Binding> mandate() {
-        return Optional.<Binding>ofNullable(current).filter(Binding::isValid);
+    /** The term that can support leases now. */
+    final Optional<Term> term() {
+        return majority.term().filter(term -> term.isValid(settings.now()));
     }
 
     /** Counts the latest report of each witness. The caller holds a lock, so that an older count never follows a newer one. */
     final void count(List<WitnessReport> reports, boolean isComplete) {
-        WitnessReport.majority(reports).ifPresent(this::follow);
-        if (isComplete || current != null) {
+        Optional<Term> before = majority.term();
+        if (majority.count(reports, settings.now())) {
+            LOG.info(
+                    "Node {} follows master {}{}",
+                    name,
+                    majority.term().orElseThrow().master(),
+                    before.map(term -> " instead of " + term.master()).orElse(""));
+            wakeUp.run();
+        }
+        if (isComplete || majority.term().isPresent()) {
             firstResult.countDown();
         }
     }
 
-    private void follow(WitnessReport majority) {
-        MandateBinding before = current;
-        if (before != null && before.master.equals(majority.master())) {
-            before.renew(majority.askedNanos());
-        } else if (settings.isFresh(majority.askedNanos())
-                && (before == null || majority.askedNanos() - before.askedNanos > 0)) {
-            current = new MandateBinding(majority);
-            LOG.info(
-                    "Node {} follows master {}{}",
-                    name,
-                    majority.master(),
-                    before == null ? "" : " instead of " + before.master);
-            wakeUp.run();
-        }
-    }
+    private final class TermBinding implements Binding {
 
-    private final class MandateBinding implements Binding {
-
+        private final Term term;
         private final Master master;
-        private volatile long askedNanos;
-        private volatile boolean wasReached;
 
-        MandateBinding(WitnessReport majority) {
-            this.master = majority.master();
-            this.askedNanos = majority.askedNanos();
-        }
-
-        void renew(long nanos) {
-            if (nanos - askedNanos > 0) {
-                askedNanos = nanos;
-            }
+        TermBinding(Term term) {
+            this.term = term;
+            this.master = new Master(
+                    term.master().address().announcedVia(uri.addresses()),
+                    term.master().epoch());
         }
 
         @Override
@@ -112,23 +107,26 @@ abstract class WitnessedLocator implements MasterLocator {
 
         @Override
         public void connected(String runId) {
-            wasReached = true;
+            requireNamed(master, runId);
+            reached = master;
         }
 
         @Override
         public boolean isValid() {
-            return equals(current) && settings.isFresh(askedNanos);
+            return term.isValid(settings.now());
         }
 
         @Override
         public OptionalLong askedNanos() {
-            return OptionalLong.of(askedNanos);
+            return OptionalLong.of(term.askedNanos());
         }
 
         @Override
         public String explain(String cause) {
             return "master " + master.address() + ": " + cause
-                    + (wasReached ? "" : "; if clients need another address (Docker, NAT), " + announceAdvice());
+                    + (master.equals(reached)
+                            ? ""
+                            : "; if clients need another address (Docker, NAT), " + announceAdvice());
         }
     }
 }

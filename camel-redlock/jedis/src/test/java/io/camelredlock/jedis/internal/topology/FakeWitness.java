@@ -6,27 +6,30 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.util.RedisInputStream;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** A Sentinel or cluster node with scripted replies, for states that real servers reach only by accident. */
-@SuppressWarnings("FutureReturnValueIgnored") // The tasks end by an exception when their sockets close.
 final class FakeWitness implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger commands = new AtomicInteger();
-    private volatile Socket client = new Socket();
-    private volatile Function<String, Object> replies = subcommand -> "";
+    private final List<Socket> clients = new CopyOnWriteArrayList<>();
+    private volatile Supplier<Function<String, Object>> scripts = () -> subcommand -> "";
 
     FakeWitness() throws IOException {
-        thread.submit(this::serve);
+        threads.execute(this::serve);
     }
 
     String address() {
@@ -34,9 +37,14 @@ final class FakeWitness implements AutoCloseable {
     }
 
     /** Sets the reply to each subcommand, a text or a list, and drops the connection as a restart would. */
-    void restart(Function<String, Object> newReplies) throws IOException {
-        replies = newReplies;
-        client.close();
+    void restart(Function<String, Object> replies) throws IOException {
+        route(() -> replies);
+        disconnect();
+    }
+
+    /** Chooses the replies for each new connection and keeps the open ones, as a service address does. */
+    void route(Supplier<Function<String, Object>> newScripts) {
+        scripts = newScripts;
     }
 
     /** Waits for so many commands that the client must have counted a whole new answer. */
@@ -45,11 +53,12 @@ final class FakeWitness implements AutoCloseable {
         Members.patiently().until(() -> commands.get() > before + 10);
     }
 
-    private boolean serve() throws IOException {
-        client = listener.accept();
-        try (Socket socket = client) {
+    private void serve() {
+        try (Socket socket = listener.accept()) {
+            clients.add(socket);
+            Function<String, Object> script = scripts.get();
+            threads.execute(this::serve);
             socket.setTcpNoDelay(true);
-            Function<String, Object> script = replies;
             RedisInputStream requests = new RedisInputStream(socket.getInputStream());
             while (true) {
                 List<?> command = (List<?>) SafeEncoder.encodeObject(Protocol.read(requests));
@@ -58,8 +67,14 @@ final class FakeWitness implements AutoCloseable {
                         .write(SafeEncoder.encode(
                                 encode(script.apply(command.get(1).toString()))));
             }
-        } finally {
-            thread.submit(this::serve);
+        } catch (IOException | JedisConnectionException | RejectedExecutionException ignored) {
+            // The client or the test has closed the connection.
+        }
+    }
+
+    private void disconnect() throws IOException {
+        for (Socket client : clients) {
+            client.close();
         }
     }
 
@@ -71,8 +86,8 @@ final class FakeWitness implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        thread.shutdownNow();
+        threads.shutdownNow();
         listener.close();
-        client.close();
+        disconnect();
     }
 }

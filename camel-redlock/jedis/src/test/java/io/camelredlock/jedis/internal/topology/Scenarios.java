@@ -13,19 +13,27 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 
 /** Runs scenarios side by side, because they mostly wait for timeouts. {@code -Dtopology.runs=20} repeats each. */
-final class Scenarios {
+public final class Scenarios {
 
-    interface Scenario {
+    public interface Scenario {
         void run() throws Exception;
     }
 
     private static final int AT_ONCE = 5;
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    private final ExecutorService threads;
     private final List<DynamicTest> tests = new ArrayList<>();
 
+    public Scenarios() {
+        this(AT_ONCE);
+    }
+
+    public Scenarios(int atOnce) {
+        threads = Executors.newFixedThreadPool(atOnce);
+    }
+
     /** Starts the scenario, unless {@code -Dtopology.only} is set and is no part of its name. */
-    Scenarios add(String name, Scenario scenario) {
+    public Scenarios add(String name, Scenario scenario) {
         int runs = name.contains(System.getProperty("topology.only", "")) ? Integer.getInteger("topology.runs", 1) : 0;
         for (int run = 0; run < runs; run++) {
             Future<String> result = threads.submit(() -> {
@@ -37,7 +45,7 @@ final class Scenarios {
         return this;
     }
 
-    List<DynamicTest> tests() {
+    public List<DynamicTest> tests() {
         threads.shutdown();
         return tests;
     }

@@ -157,7 +157,7 @@ class SentinelIT {
         group.restartSentinel(1, old);
         Redlock newcomer = members.connect(on(nodes.addresses()));
 
-        awaitCondition(newcomer, "started less than maxTtl ago");
+        awaitCondition(newcomer, "started recently");
         long scripts = old.calls("eval");
         awaitCondition(newcomer, "still needs a hello");
         awaitCondition(members.engine(0), "still needs a hello");

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ final class WitnessedLocatorTest implements Ticker {
 
     /** S-M1, S-M8. */
     @Test
-    void aMandateDatesFromTheQuestionAndExpires() throws IOException {
+    void datesMandateFromQuestionAndExpiresIt() throws IOException {
         FakeWitness sentinel = witness();
         sentinel.restart(sentinel("run-1", 1));
         MasterLocator locator = locate("redis-sentinel://" + sentinel.address() + "#m");
@@ -59,7 +60,7 @@ final class WitnessedLocatorTest implements Ticker {
 
     /** S-M3. */
     @Test
-    void aNewEpochEndsTheMandateOfTheSameServer() throws IOException {
+    void endsMandateOfSameServerInNewEpoch() throws IOException {
         FakeWitness sentinel = witness();
         sentinel.restart(sentinel("run-1", 1));
         MasterLocator locator = locate("redis-sentinel://" + sentinel.address() + "#m");
@@ -74,7 +75,7 @@ final class WitnessedLocatorTest implements Ticker {
 
     /** S-M5. */
     @Test
-    void aRestartedSentinelWaitsWhateverItsUptime() throws IOException {
+    void ignoresUptimeOfSentinelThatItSawRestart() throws IOException {
         FakeWitness sentinel = witness();
         sentinel.restart(sentinel("run-1", 1));
         MasterLocator locator = locate("redis-sentinel://" + sentinel.address() + "#m");
@@ -82,30 +83,38 @@ final class WitnessedLocatorTest implements Ticker {
 
         sentinel.restart(sentinel("run-2", 1));
         pass(TTL, sentinel);
-        assertThatThrownBy(locator::bind).hasMessageContaining("does not count yet");
+        assertThatThrownBy(locator::bind).hasMessageContaining("started recently");
 
         pass(TTL, sentinel);
         assertThat(locator.bind().isValid()).isTrue();
     }
 
-    /** S-M5. A Sentinel lists the peers from its file as if it had heard them at its start. */
+    /** Sentinels that were reset, or that name different masters, do not know each other. */
     @Test
-    void aHelloFromTheStartDoesNotCount() throws IOException {
-        FakeWitness one = witness();
-        FakeWitness other = witness();
-        one.restart(paired("one", "other", Duration.ZERO));
-        other.restart(paired("other", "one", Duration.ofHours(1)));
-        MasterLocator locator = locate("redis-sentinel://" + one.address() + "," + other.address() + "#m");
-        other.awaitPolls();
-        assertThatThrownBy(locator::bind).hasMessageContaining("still needs a hello");
+    void refusesServiceInFrontOfSentinelsThatKnowNoPeers() throws IOException {
+        FakeWitness service = witness();
+        AtomicInteger connections = new AtomicInteger();
+        service.route(() -> sentinel("run-" + connections.getAndIncrement() % 3, 1));
+        MasterLocator locator = locate("redis-sentinel://" + service.address() + "#m");
 
-        other.restart(paired("other", "one", Duration.ZERO));
-        awaitMandate(locator);
+        patiently().untilAsserted(() -> assertThatThrownBy(locator::bind).hasMessageContaining("not their service"));
+    }
+
+    @Test
+    void looksSeedUpAgainAfterItLedToNodeOutsideTheCluster() throws IOException {
+        FakeWitness seed = witness();
+        seed.restart(subcommand -> "spare :1@0 myself,master - 0 0 0 connected\n");
+        MasterLocator locator = locate("redis-cluster://" + seed.address());
+        patiently().untilAsserted(() -> assertThatThrownBy(locator::bind).hasMessageContaining("knows no owner"));
+
+        seed.route(() -> subcommand -> "master :1@0 myself,master - 0 0 1 connected 0-16383\n");
+
+        assertThat(awaitMandate(locator).master().address()).hasToString(seed.address());
     }
 
     /** S-K2. */
     @Test
-    void aClusterNodeAloneGivesNoMandate() throws IOException {
+    void refusesMasterThatOnlyOneOfTwoNodesNames() throws IOException {
         FakeWitness master = witness();
         FakeWitness replica = witness();
         cluster("own", master, replica);
@@ -118,7 +127,7 @@ final class WitnessedLocatorTest implements Ticker {
     }
 
     @Test
-    void aForeignNodeAtAKnownAddressIsIgnored() throws IOException {
+    void ignoresForeignNodeAtKnownAddress() throws IOException {
         FakeWitness master = witness();
         FakeWitness replica = witness();
         FakeWitness silent = witness();
@@ -135,7 +144,7 @@ final class WitnessedLocatorTest implements Ticker {
     }
 
     @Test
-    void aRecreatedClusterIsFollowed() throws IOException {
+    void followsRecreatedCluster() throws IOException {
         FakeWitness master = witness();
         cluster("old", master);
         MasterLocator locator = locate("redis-cluster://" + master.address());
@@ -149,7 +158,7 @@ final class WitnessedLocatorTest implements Ticker {
     }
 
     @Test
-    void addressesOfTwoClustersAreRefused() throws IOException {
+    void refusesAddressesOfTwoClusters() throws IOException {
         FakeWitness one = witness();
         FakeWitness other = witness();
         cluster("one", one);
@@ -165,21 +174,14 @@ final class WitnessedLocatorTest implements Ticker {
     /** A lone Sentinel that claims to have run for an hour. Nothing connects to the master that it names. */
     private static Function<String, Object> sentinel(String runId, int epoch) {
         return subcommand -> switch (subcommand) {
-            case "MYID" -> "sentinel";
+            case "MYID" -> runId;
             case "server" -> "run_id:" + runId + "\r\nuptime_in_seconds:3600\r\n";
             case "SENTINELS" -> List.of();
-            case "MASTER" -> List.of("flags", "master", "config-epoch", epoch);
+            case "MASTER" ->
+                List.of(("flags master ip master.invalid port 1 runid redis role-reported-time 3600000 config-epoch "
+                                + epoch)
+                        .split(" "));
             default -> List.of("master.invalid", 1);
-        };
-    }
-
-    private static Function<String, Object> paired(String id, String peer, Duration silence) {
-        List<?> fields =
-                List.of("runid", peer, "ip", "peer.invalid", "port", 1, "last-hello-message", silence.toMillis());
-        return subcommand -> switch (subcommand) {
-            case "MYID" -> id;
-            case "SENTINELS" -> List.of(fields);
-            default -> sentinel(id, 1).apply(subcommand);
         };
     }
 
