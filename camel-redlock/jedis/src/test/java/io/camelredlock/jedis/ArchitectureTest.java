@@ -27,6 +27,9 @@ final class ArchitectureTest {
     static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.jedis");
 
     @ArchTest
+    static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
+
+    @ArchTest
     static final ArchRule JEDIS_KNOWS_NO_CAMEL = classes()
             .should()
             .onlyDependOnClassesThat()

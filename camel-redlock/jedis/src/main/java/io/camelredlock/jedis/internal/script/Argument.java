@@ -9,7 +9,7 @@ final class Argument implements Rawable {
 
     private final byte[] bytes;
 
-    Argument(byte[] bytes) {
+    private Argument(byte[] bytes) {
         this.bytes = bytes;
     }
 

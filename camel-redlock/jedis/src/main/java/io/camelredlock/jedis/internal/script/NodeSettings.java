@@ -74,15 +74,6 @@ public record NodeSettings(
         return engine.takeover() != Takeover.CLASSIC;
     }
 
-    /** Whether each key has a meta hash, for its fencing counter and to detect that it vanished. */
-    boolean keepsMeta() {
-        return engine.fencing() || wantsEvidence();
-    }
-
-    int connectTimeoutMillis() {
-        return (int) jedis.connectTimeout().toMillis();
-    }
-
     /** The longest wait for a reply (S-C2). */
     public int readTimeoutMillis() {
         return (int)

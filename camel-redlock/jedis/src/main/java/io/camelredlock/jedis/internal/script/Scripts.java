@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import static java.util.Map.entry;
-
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
 import java.io.IOException;
@@ -11,26 +9,39 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 
-/** The Lua scripts: a general one for each verb, and faster ones for the frequent verbs that many commands share. */
+/** Chooses and loads the Lua scripts, one for each verb. */
 public final class Scripts {
 
-    /** One script. The arrays are shared and never written. */
-    public record Script(byte[] text, byte[] sha) {
+    /** The source of one script, and the hash by which a node knows it. */
+    public record Script(String source, String sha) {
+
+        public Script(String source) {
+            this(source, sha1(source.getBytes(StandardCharsets.UTF_8)));
+        }
+
+        public byte[] text() {
+            return source.getBytes(StandardCharsets.UTF_8);
+        }
 
         /** Begins a call. A node that receives the text knows the hash afterwards. */
         CommandArguments call(boolean byHash) {
             return new CommandArguments(byHash ? RedisCommand.EVALSHA : RedisCommand.EVAL)
-                    .add(new Argument(byHash ? sha : text));
+                    .add(Argument.of(byHash ? sha : source));
         }
     }
+
+    /** Redis has no modules for scripts, so such a line stands for the text of another file. */
+    private static final Pattern INCLUDE = Pattern.compile("--include (\\w+)");
 
     /** Maintains the marker of a node's data. */
     static final Script MARKER = load("node", "marker");
@@ -38,58 +49,42 @@ public final class Scripts {
     /** Lets the clients of a node compare their settings. */
     static final Script NOTE = load("node", "note");
 
-    private static final Script RELEASE = load("release");
-    private static final Map<Verb, Script> GENERAL = new EnumMap<>(Map.ofEntries(
-            entry(Verb.ACQUIRE, load("node", "config", "common", "grant", "acquire")),
-            entry(Verb.EXTEND, load("node", "config", "common", "grant", "owner", "extend")),
-            entry(Verb.MINT, load("node", "config", "common", "grant", "owner", "mint")),
-            entry(Verb.ADOPT, load("node", "config", "common", "grant", "owner", "adopt")),
-            entry(Verb.HEAL, load("node", "config", "common", "grant", "heal")),
-            entry(Verb.RELEASE, RELEASE),
-            entry(Verb.UNDO, RELEASE),
-            entry(Verb.INSPECT, load("node", "config", "common", "inspect")),
-            entry(Verb.VERIFY, load("node", "config", "common", "owner", "verify")),
-            entry(Verb.FORCE, load("node", "config", "common", "force")),
-            entry(Verb.STAND, load("node", "config", "stand"))));
-
-    private static final Script FREE = load("free");
-    private static final Map<Verb, Script> SHARED = new EnumMap<>(Map.of(
-            Verb.ACQUIRE,
-            load("node", "config", "shared", "take"),
-            Verb.EXTEND,
-            load("node", "config", "shared", "keep"),
-            Verb.RELEASE,
-            FREE,
-            Verb.UNDO,
-            FREE));
+    private static final Map<Verb, Script> OF_VERBS = Stream.of(Verb.values())
+            .collect(Collectors.toMap(verb -> verb, verb -> load(describe(verb).file())));
 
     private Scripts() {}
 
-    static boolean hasShared(Verb verb) {
-        return SHARED.containsKey(verb);
-    }
-
-    public static Script shared(Verb verb) {
-        return Objects.requireNonNull(SHARED.get(verb));
+    static VerbScript describe(Verb verb) {
+        return switch (verb) {
+            case ACQUIRE -> new AcquireScript();
+            case EXTEND -> new ExtendScript();
+            case HEAL -> new HealScript();
+            case MINT -> new MintScript();
+            case ADOPT -> new AdoptScript();
+            case RELEASE, UNDO -> new ReleaseScript();
+            case INSPECT -> new InspectScript();
+            case VERIFY -> new VerifyScript();
+            case FORCE -> new ForceScript();
+            case STAND -> new StandScript();
+        };
     }
 
     public static Script of(Verb verb) {
-        return Objects.requireNonNull(GENERAL.get(verb));
+        return Objects.requireNonNull(OF_VERBS.get(verb));
     }
 
+    /** The scripts of all verbs. */
     public static List<Script> all() {
-        return Stream.concat(GENERAL.values().stream(), SHARED.values().stream())
-                .distinct()
-                .toList();
+        return Stream.of(Verb.values()).map(Scripts::of).distinct().toList();
     }
 
-    private static Script load(String... files) {
-        StringBuilder text = new StringBuilder();
-        for (String file : files) {
-            text.append(read(file + ".lua"));
-        }
-        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-        return new Script(bytes, sha1(bytes).getBytes(StandardCharsets.US_ASCII));
+    static Script load(String... files) {
+        return new Script(Stream.of(files).map(Scripts::expanded).collect(Collectors.joining()));
+    }
+
+    private static String expanded(String file) {
+        return INCLUDE.matcher(read(file + ".lua"))
+                .replaceAll(line -> Matcher.quoteReplacement(expanded(line.group(1))));
     }
 
     private static String read(String file) {

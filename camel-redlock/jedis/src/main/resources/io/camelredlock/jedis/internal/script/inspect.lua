@@ -1,10 +1,15 @@
 -- Reads the holder and writes nothing. A grant is named by the SHA-1 of its token, which stays secret.
 --
--- KEYS, ARGV  see common.lua
--- Result      OK … | HELD … ms-left grant member | CONFIG … fingerprint
+-- Lines  OK | HELD grant ms-left member
 
-local function seen(left, member, value)
-  return left and held(left, redis.sha1hex(value) .. ' ' .. member)
-end
+--include head
 
-return read() or seen(blocking()) or head('OK')
+return 'OK' .. head .. each(function()
+  --include lease
+  local unreleased = 0 -- what a grant would move to v, so that a client learns of a wait without taking the keys
+  for j = 1, size do
+    unreleased = values[j] and unreleased or math.max(unreleased, metas[j].ends)
+  end
+  local holder, token = blocking()
+  return verdict(holder and 'HELD' or 'OK', holder and redis.sha1hex(token) .. ' ' .. holder or '', unreleased)
+end)

@@ -107,7 +107,7 @@ class ForgottenScriptsIT extends SingleNodeFixture {
 
     private void keepOnly(Verb verb) {
         flush();
-        redis.command("SCRIPT", "LOAD", new String(Scripts.shared(verb).text(), StandardCharsets.UTF_8));
+        redis.command("SCRIPT", "LOAD", new String(Scripts.of(verb).text(), StandardCharsets.UTF_8));
     }
 
     private void flush() {

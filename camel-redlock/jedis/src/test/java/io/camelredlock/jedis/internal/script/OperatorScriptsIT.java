@@ -121,14 +121,19 @@ class OperatorScriptsIT extends SingleNodeFixture {
     }
 
     @Test
-    void theNextGrantShowsThatOneVanished() {
+    void theNextGrantReportsTheEndOfTheRemovedOne() {
         conversation.ask(acquire("job", MINE));
         conversation.ask(forceAll("job"));
 
         Answer next = conversation.askInFull(acquire("job", THEIRS));
 
         assertThat(next.outcome()).isEqualTo(Outcome.GRANTED);
-        assertThat(next.evidence().vanished()).isTrue();
+        assertThat(next.evidence().unreleasedEndMillis())
+                .isEqualTo(vanishedMillis())
+                .isGreaterThan(nodeMillis());
+        assertThat(next.evidence().vanished())
+                .as("a loss that concerns other names")
+                .isFalse();
     }
 
     @Test
@@ -156,8 +161,8 @@ class OperatorScriptsIT extends SingleNodeFixture {
         assertThat(redis.get(KEY)).isEmpty();
         assertThat(vanishedMillis()).isBetween(begun, begun + 5_010);
         assertThat(redis.pttl(META)).isPositive();
-        assertThat(conversation.askInFull(acquire("job", THEIRS)).evidence().vanished())
-                .isTrue();
+        assertThat(conversation.askInFull(acquire("job", THEIRS)).evidence().unreleasedEndMillis())
+                .isEqualTo(vanishedMillis());
     }
 
     @Test

@@ -136,8 +136,7 @@ class RenewalIT {
 
             List.of(6, 7, 8, 9).forEach(seconds -> lease.extend(Duration.ofSeconds(seconds)));
 
-            assertThat(redis.calls("hmget") - before)
-                    .isEqualTo(control.info("server").contains("redis_version:6.") ? 4 : 1);
+            assertThat(redis.calls("hmget") - before).isEqualTo(1);
         }
     }
 

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.script;
+
+import io.camelredlock.core.Answer;
+import java.util.List;
+
+/** Gives a lease new fencing tokens. */
+final class MintScript extends GrantingScript {
+
+    MintScript() {
+        super("mint");
+    }
+
+    @Override
+    Answer answer(List<Long> counters) {
+        return Answer.ok(counters);
+    }
+}

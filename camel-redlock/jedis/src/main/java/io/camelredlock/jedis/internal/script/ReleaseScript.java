@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.script;
+
+import io.camelredlock.core.Call;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Verb;
+import java.util.List;
+
+/** Deletes the keys of a lease, or those of a failed attempt, for which it notifies nobody. */
+final class ReleaseScript extends VerbScript {
+
+    ReleaseScript() {
+        super(Reads.NOTHING, "release");
+    }
+
+    @Override
+    List<Object> shared(Call first, RedlockOptions engine) {
+        return List.of(flag(engine.notifications() && first.command().verb() == Verb.RELEASE));
+    }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.script;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Call;
+import io.camelredlock.core.Command;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Resource.Space;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How one verb runs on Redis: its Lua, its arguments and its reply. {@code batch.lua} describes what all have in common. Immutable. */
+abstract class VerbScript {
+
+    /** What a script reads besides the keys of its resources. Each includes the ones before it. */
+    enum Reads {
+        NOTHING,
+        CONFIG,
+        MARKER
+    }
+
+    /** The meta hash of a lock outlives its last grant by seven days (S-F5). The eighth lets scripts renew it rarely. */
+    private static final long KEEP_MILLIS = Duration.ofDays(8).toMillis();
+
+    private final Reads reads;
+    private final String file;
+
+    VerbScript(Reads reads, String file) {
+        this.reads = reads;
+        this.file = file;
+    }
+
+    final Reads reads() {
+        return reads;
+    }
+
+    /** The name of the Lua file, without its suffix. */
+    final String file() {
+        return file;
+    }
+
+    /** The resources whose keys the script gets. */
+    List<Resource> resources(Command command) {
+        return command.resources();
+    }
+
+    /** The arguments that all commands of a call share. */
+    List<Object> shared(Call first, RedlockOptions engine) {
+        return List.of();
+    }
+
+    /** The arguments of one command; by default its tokens. */
+    List<Object> arguments(Command command) {
+        List<Object> tokens = new ArrayList<>();
+        command.tokens().forEach(token -> tokens.add(token.value()));
+        return tokens;
+    }
+
+    /** Splits the reply of a call into one for each command. */
+    List<ScriptReply> split(ScriptReply reply, int commands) {
+        return reply.split(commands);
+    }
+
+    /** The answer to the verdict OK. */
+    Answer succeeded(Command command, String details, RedlockOptions engine) {
+        return Answer.ok(List.of());
+    }
+
+    /** Reads the details of the verdict HELD. */
+    Answer.Present holder(String details) {
+        int blank = details.indexOf(' ');
+        return new Answer.Present(details.substring(blank + 1), Long.parseLong(details, 0, blank, 10));
+    }
+
+    /** Appends how long the meta hash of each resource outlives its grant. That of a leadership never expires. */
+    static List<Object> withKeepMillis(Command command, Object... first) {
+        List<Object> arguments = new ArrayList<>(List.of(first));
+        command.resources().forEach(resource -> arguments.add(resource.space() == Space.LOCK ? KEEP_MILLIS : 0));
+        return arguments;
+    }
+
+    static int flag(boolean isSet) {
+        return isSet ? 1 : 0;
+    }
+}
