@@ -6,11 +6,16 @@
 
 local ours, ownMaxTtl = string.match(ARGV[1], '^([^\t\n]*)\t?(%d*)')
 
--- A member with a fixed maxTtl may have started since ours last read the others' settings, so read them again. That happens only
--- before the fingerprint changes, so calls do not carry the key. A server that refuses undeclared keys leaves our view standing.
+-- Names another key of the node. Only calls that write the fingerprint use these keys, so calls do not carry them.
+local function beside(config, name)
+  return string.sub(config, 1, -7) .. name
+end
+
+-- A member with a fixed maxTtl may have started since ours last read the others' settings, so read them again. A server that refuses
+-- undeclared keys leaves our view standing.
 local function mayReplace(config)
   return string.find(ARGV[1], '\treplace', 1, true)
-    and not string.find('\n' .. table.concat(redis.pcall('ZRANGE', string.sub(config, 1, -7) .. 'clients', 0, -1), '\n'), '\ntakeover ')
+    and not string.find('\n' .. table.concat(redis.pcall('ZRANGE', beside(config, 'clients'), 0, -1), '\n'), '\ntakeover ')
 end
 
 -- Returns maxTtl and drift factor of a fingerprint that differs from ours only by a maxTtl that we accept.
@@ -47,9 +52,14 @@ local function serve(config, stored, longest)
   end
   local own, maxTtl, left = tonumber(ownMaxTtl) or longest, mixed(stored), call('PTTL', config)
   local isTooShort = maxTtl and math.min(maxTtl, left) < own
-  if not stored or isTooShort and mayReplace(config) then
+  -- An idle member with a fixed maxTtl may need a longer fingerprint, unless members that mix ttls have had it to themselves.
+  local isLeftOver = isTooShort and maxTtl > own and redis.pcall('GET', beside(config, 'mixed')) == stored
+  if not stored or isLeftOver or isTooShort and mayReplace(config) or stored == ours and left < 2 * own then
     call('SET', config, ours, 'PX', 3 * own)
-  elseif isTooShort or stored == ours and left < 2 * own then
+    if mayReplace(config) then
+      redis.pcall('SET', beside(config, 'mixed'), ours, 'PX', 3600000)
+    end
+  elseif isTooShort then
     call('PEXPIRE', config, 3 * own)
   end
 end

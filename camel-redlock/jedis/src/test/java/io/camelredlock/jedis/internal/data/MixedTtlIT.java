@@ -158,6 +158,24 @@ final class MixedTtlIT {
         assertThat(Engines.hold(fixed, "third").isValid()).isTrue();
     }
 
+    @Test
+    @Tag("servers")
+    void aLongerTtlThatNobodyUsesAnyMoreDoesNotLockOutAMemberWithItsOwnMaxTtl() {
+        RedisNode redis = nodes.get(0);
+        try (Redlock longer = engines.connected(redis.address(), ttl(6))) {
+            Engines.hold(longer, "first").release();
+        }
+        Redlock back = engines.connected(redis.address(), ttl(5));
+        Redlock fixed = engines.connected(redis.address(), ttl(5).maxTtl(Duration.ofSeconds(5)));
+        assertThatThrownBy(() -> fixed.tryAcquire("second")).hasMessageContaining("maxTtl 6000 ms (here 5000 ms)");
+
+        redis.command("PEXPIRE", CONFIG, "4000");
+        Engines.hold(back, "third");
+
+        assertThat(redis.get(CONFIG)).contains("test|1|5000|0.05");
+        assertThat(Engines.hold(fixed, "second").isValid()).isTrue();
+    }
+
     private void assertRefused(RedlockOptionsBuilder options, String words) {
         Redlock refused = engines.connect(Engines.at(nodes.addresses()), options);
         Engines.await()
