@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.connection;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -17,6 +20,8 @@ public record NodeInfo(InfoReply fields, String error, String missing, boolean i
 
     /** A compatible server that numbers its releases in another way passes. */
     private static final Pattern BEFORE_6_2 = Pattern.compile("([0-5]\\.\\d{1,4}|6\\.[01])(\\..*)?");
+
+    private static final Pattern REPLICA_LAG = Pattern.compile("\\blag=(\\d{1,18})");
 
     /** Reads replies to INFO: texts, or errors in their place. */
     public static NodeInfo of(List<?> replies) {
@@ -68,6 +73,20 @@ public record NodeInfo(InfoReply fields, String error, String missing, boolean i
     /** Whether the server shows that it does not. A server that hides the field shows neither. */
     public boolean wasNotPromoted() {
         return !fields.field("master_replid2", "").isEmpty() && !wasPromoted();
+    }
+
+    /**
+     * Whether the server has had replicas lately, and none has reported within this time. Redis keeps its backlog for an hour after
+     * the last replica, and a silent replica for a minute.
+     */
+    public boolean hasLostReplicas(Duration silence) {
+        long replicas = fields.count("connected_slaves");
+        return fields.count("repl_backlog_active") == 1
+                && replicas != InfoReply.UNKNOWN
+                && LongStream.range(0, replicas).allMatch(index -> {
+                    Matcher lag = REPLICA_LAG.matcher(fields.field("slave" + index, ""));
+                    return lag.find() && Long.parseLong(lag.group(1)) > silence.toSeconds();
+                });
     }
 
     public boolean isReplica() {

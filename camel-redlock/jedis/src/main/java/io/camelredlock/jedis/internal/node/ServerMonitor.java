@@ -16,9 +16,6 @@ import java.util.Optional;
 /** Checks the server behind one connection, and decides whether it may vote. Confined to the node's thread. */
 final class ServerMonitor {
 
-    /** A check that was too slow to measure the server's clock is repeated this many times per period. */
-    private static final int SLOW_CHECKS = 8;
-
     private final NodeParts parts;
     private final Binding binding;
     private final NodeConnection connection;
@@ -29,7 +26,6 @@ final class ServerMonitor {
     private boolean isVoting;
     private boolean isSuspect;
     private boolean isReplica;
-    private int slowChecks;
     private long checkedNanos;
     private long authenticatedNanos;
 
@@ -41,11 +37,7 @@ final class ServerMonitor {
         this.batchSize = batchSize;
         this.data = new DataCheck(parts.settings());
         this.authenticatedNanos = parts.now();
-        if (binding.askedNanos().isPresent()) {
-            data.follow(
-                    Long.parseLong(binding.master().epoch()),
-                    () -> binding.askedNanos().orElseThrow());
-        }
+        data.follow(binding);
     }
 
     /** Opens the connection and inspects the server. */
@@ -84,7 +76,7 @@ final class ServerMonitor {
     /** Any reply shows that the server is alive, but only a check collects the full evidence. */
     long untilCheckNanos() {
         long last = isVoting && !parts.settings().wantsEvidence() ? timer.lastReplyNanos() : checkedNanos;
-        return last + parts.settings().checkPeriodNanos() / (slowChecks > 0 ? SLOW_CHECKS : 1) - parts.now();
+        return last + parts.settings().checkPeriodNanos() - parts.now();
     }
 
     /** Checks the connection and the server's role, so that a dead connection costs no vote. */
@@ -132,17 +124,10 @@ final class ServerMonitor {
         if (seen.clock().nodeMillis() > 0) {
             batchSize.answered(1, seen.clock().tookNanos()); // One command takes hardly longer than the round trip.
         }
-        slowChecks = seen.clock().tookNanos() > parts.settings().slowestLookNanos() ? slowChecks + 1 : 0;
-        String doubt = slowChecks < SLOW_CHECKS ? seen.neverClean() : tooSlow();
-        if (!doubt.isEmpty() && parts.trouble().isNews(doubt, timer.lastReplyNanos())) {
-            parts.grants().doubt("it votes, but the next holder may have to wait: " + doubt);
+        if (!seen.neverClean().isEmpty() && parts.trouble().isNews(seen.neverClean(), timer.lastReplyNanos())) {
+            parts.grants().doubt("it votes, but every new holder has to wait: " + seen.neverClean());
         }
         return found;
-    }
-
-    private String tooSlow() {
-        return "its answers take longer than the " + parts.settings().slowestLookNanos() / 1_000_000
-                + " ms that a check of its clock allows; check the network, or raise driftFactor";
     }
 
     private void admit(NodeInfo found) {

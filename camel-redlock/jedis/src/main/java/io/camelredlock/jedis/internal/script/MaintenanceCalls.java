@@ -10,6 +10,9 @@ import redis.clients.jedis.CommandArguments;
 /** Builds the calls of the scripts that maintain the node's own keys. No command of the engine triggers them. Immutable. */
 public final class MaintenanceCalls {
 
+    private static final Scripts.Script UNUSED = Scripts.load("unused", "node", "marker");
+    private static final Scripts.Script IDLE = Scripts.load("node", "idle");
+
     private final Keys keys;
 
     public MaintenanceCalls(Keys keys) {
@@ -19,6 +22,16 @@ public final class MaintenanceCalls {
     /** Reads the marker, the epoch and the eviction note. */
     public CommandArguments readMarker() {
         return call(Scripts.MARKER, keys.marker(), keys.epoch(), keys.evictions());
+    }
+
+    /** Writes this marker, dated from the server's start, if the server has never granted a lock. Then reads. */
+    public CommandArguments markIfUnused(String marker) {
+        return call(UNUSED, keys.marker(), keys.epoch(), keys.evictions()).addObjects("", "", "", "", marker);
+    }
+
+    /** Reads for how many milliseconds no member has used the node. */
+    public CommandArguments readIdleTime() {
+        return call(IDLE, keys.clients(), keys.config());
     }
 
     /** Replaces the marker if it is still {@code expected}, and with it the epoch unless that is empty. Then reads. */

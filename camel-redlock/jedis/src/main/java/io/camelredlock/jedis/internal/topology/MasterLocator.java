@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Finds the master of one node, and keeps checking it in the background. Safe for use by several threads. */
@@ -43,6 +44,11 @@ public interface MasterLocator {
         /** When the client began to ask the witnesses that last named this master (S-M1); empty without witnesses. */
         default OptionalLong askedNanos() {
             return OptionalLong.empty();
+        }
+
+        /** The masters that this member has found behind a plain address (S-D4); empty with witnesses. */
+        default Optional<AddressHistory> history() {
+            return Optional.empty();
         }
 
         /** Adds to the cause of a failed connect where the address came from. */

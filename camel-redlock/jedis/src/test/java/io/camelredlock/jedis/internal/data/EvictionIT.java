@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Answer;
+import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Redlock;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Under {@code volatile-lru} a new holder waits only if the server has evicted something (S-T6). */
+/** Under a policy that may evict, a new holder waits only if the server has evicted something (S-T6). */
 @Tag("servers")
 final class EvictionIT {
 
@@ -72,9 +73,10 @@ final class EvictionIT {
 
             Answer after = session.ask(acquire("job", token(2)));
 
-            assertThat(before.evidence().neverClean()).isEmpty();
+            assertThat(before.evidence().evictedMillis()).isZero();
             assertThat(after.outcome()).isEqualTo(Outcome.GRANTED);
-            assertThat(after.evidence().neverClean()).contains("evicted");
+            assertThat(after.evidence().evictedMillis())
+                    .isEqualTo(after.evidence().clock().nodeMillis());
             assertThat(after.evidence().incarnation())
                     .as("other leases go on")
                     .isEqualTo(before.evidence().incarnation());
@@ -82,30 +84,46 @@ final class EvictionIT {
     }
 
     @Test
-    void aNewProcessLearnsFromTheNodeThatAnEvictionIsLongPast() {
+    void aNewProcessLearnsFromTheNodeWhenItEvicted() {
         evictAll();
-        assertThat(doubtOfANewProcess(TTL)).contains("evicted");
+        long noted = shownToANewProcess().evictedMillis();
 
-        Engines.await()
-                .pollInterval(Duration.ofMillis(100))
-                .until(() -> doubtOfANewProcess(Duration.ofMillis(500)).isEmpty());
+        Evidence later = Engines.await()
+                .until(this::shownToANewProcess, shown -> shown.clock().nodeMillis() > noted);
+
+        assertThat(later.evictedMillis()).isPositive().isEqualTo(noted);
     }
 
     @Test
     void rewritesANoteFromTheFuture() {
         evictAll();
-        doubtOfANewProcess(TTL);
+        shownToANewProcess();
         String note = redis.get("redlock-node:evictions").orElseThrow();
         redis.command("SET", "redlock-node:evictions", note.replaceAll("\\d+$", "99999999999999"));
 
-        Engines.await()
-                .pollInterval(Duration.ofMillis(100))
-                .until(() -> doubtOfANewProcess(Duration.ofMillis(500)).isEmpty());
+        Evidence shown = shownToANewProcess();
+
+        assertThat(shown.evictedMillis()).isBetween(1L, shown.clock().nodeMillis());
     }
 
-    private String doubtOfANewProcess(Duration ttl) {
-        try (PassiveSession session = session(ttl)) {
-            return session.ask(Conversation.inspect("job")).evidence().neverClean();
+    @Test
+    void aPolicyThatEvictsAllKeysCostsNothingUntilItEvicts() {
+        redis.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+        try (PassiveSession session = session(TTL)) {
+            Evidence before = session.ask(acquire("job", token(1))).evidence();
+            evictAll();
+
+            Evidence after = session.ask(acquire("job", token(2))).evidence();
+
+            assertThat(before.neverClean()).isEmpty();
+            assertThat(before.evictedMillis()).isZero();
+            assertThat(after.evictedMillis()).isEqualTo(after.clock().nodeMillis());
+        }
+    }
+
+    private Evidence shownToANewProcess() {
+        try (PassiveSession session = session(TTL)) {
+            return session.ask(Conversation.inspect("job")).evidence();
         }
     }
 

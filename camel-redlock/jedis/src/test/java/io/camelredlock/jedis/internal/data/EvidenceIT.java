@@ -127,15 +127,14 @@ class EvidenceIT extends SingleNodeFixture {
     }
 
     @Test
-    void aNodeThatMayEvictLocksIsNeverClean() {
+    void anIdleNodeReportsAnEvictionUnderAPolicySetAtRunTime() {
+        granted();
         redis.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-        redis.command("CONFIG", "SET", "maxmemory", "100mb");
-        awaitNeverClean("allkeys-lru");
-        assertThat(granted().evidence().neverClean()).contains("allkeys-lru").contains("noeviction");
-
-        redis.command("CONFIG", "SET", "maxmemory", "0");
-        awaitNeverClean("");
+        assertThat(redis.evict()).isPositive();
         redis.command("CONFIG", "SET", "maxmemory-policy", "noeviction");
+
+        await().atMost(PATIENCE).until(() -> last().evictedMillis() > 0);
+        assertThat(last().neverClean()).isEmpty();
     }
 
     @Test
@@ -160,9 +159,7 @@ class EvidenceIT extends SingleNodeFixture {
     @Test
     void anIdleNodesClockIsCheckedRegularly() {
         Duration ttl = Duration.ofMillis(800);
-        // a reply that is too slow for driftFactor brings the next check forward
-        RedlockOptionsBuilder options =
-                RedlockOptions.builder().ttl(ttl).driftFactor(0.15).takeover(Takeover.GUARDED);
+        RedlockOptionsBuilder options = RedlockOptions.builder().ttl(ttl).takeover(Takeover.GUARDED);
         try (Conversation brief = converse(options)) {
             long start = Conversation.TICKER.nanos();
             await().atMost(PATIENCE).until(() -> brief.observed().size() >= 10);
@@ -194,13 +191,6 @@ class EvidenceIT extends SingleNodeFixture {
 
     private Answer ask(Command command) {
         return conversation.askInFull(command);
-    }
-
-    private void awaitNeverClean(String words) {
-        await().atMost(PATIENCE)
-                .until(() -> words.isEmpty()
-                        ? last().neverClean().isEmpty()
-                        : last().neverClean().contains(words));
     }
 
     private Evidence last() {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server whose INFO differs from that of Redis works, or the engine names what is missing and the option that helps. */
 final class HiddenInfoIT {
@@ -76,8 +77,10 @@ final class HiddenInfoIT {
         }
     }
 
-    @Test
-    void aHiddenCounterUnderAVolatilePolicyMakesHoldersWait() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"volatile-lru", "allkeys-lru"})
+    void aHiddenCounterMakesHoldersWaitIfThePolicyMayEvict(String policy) throws IOException {
+        nodes.get(0).command("CONFIG", "SET", "maxmemory-policy", policy);
         try (InfoMask mask = new InfoMask(nodes.get(0), Map.of("evicted_keys", "evicted_keys:-"))) {
             Redlock engine = engines.connected(mask.address(), Engines.ttl(TTL));
 

@@ -17,12 +17,14 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A new holder waits when real nodes have lost the previous holder's keys (S-T1, S-T5). */
+@Tag("slow")
 class TakeoverIT {
 
     @RegisterExtension
@@ -141,18 +143,21 @@ class TakeoverIT {
     }
 
     @Test
-    void nodesThatMayEvictLocksAreNoEvidenceAndNamed(RedisNodes nodes) {
-        nodes.forEach(node -> node.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru"));
-        nodes.forEach(node -> node.command("CONFIG", "SET", "maxmemory", "100mb"));
-        Redlock redlock = engine(nodes);
+    void nodesThatEvictedALockAreNamed() {
+        try (RedisNodes nodes = RedisNodes.builder()
+                .arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru")
+                .start()) {
+            Redlock redlock = engine(nodes);
+            nodes.forEach(node -> node.command("SET", KEY, "other", "EX", "600"));
+            nodes.forEach(node -> assertThat(node.evict()).isPositive());
 
-        assertThatThrownBy(() -> redlock.tryAcquire("orders"))
-                .isInstanceOf(TakeoverPendingException.class)
-                .hasMessageContaining("allkeys-lru");
-        assertThat(redlock.nodes())
-                .allMatch(node -> node.condition().equals("ok") && node.doubt().contains("allkeys-lru"));
-        nodes.forEach(node -> node.command("CONFIG", "SET", "maxmemory-policy", "noeviction"));
-        nodes.forEach(node -> node.command("CONFIG", "SET", "maxmemory", "0"));
+            assertThatThrownBy(() -> redlock.tryAcquire("orders"))
+                    .isInstanceOf(TakeoverPendingException.class)
+                    .hasMessageContaining("evicted");
+            await().untilAsserted(() -> assertThat(redlock.nodes())
+                    .allMatch(node ->
+                            node.condition().equals("ok") && node.doubt().contains("evicted")));
+        }
     }
 
     @Test

@@ -27,9 +27,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** One address behind which the server changes (S-D1 to S-D3). {@link Members} fails a scenario in which two lead at once. */
+@Tag("slow")
 class MovingAddressIT {
 
     private static final Duration LAG = Duration.ofSeconds(1);
@@ -80,11 +82,10 @@ class MovingAddressIT {
 
             address.moveTo(nodes.replication().failOver(0));
 
-            // The wait is 2 × 4 s + drift + 60 s, less the time until the copy of the old lease expires.
+            // The wait is 2 × 4 s + drift + 60 s.
             patiently()
                     .untilAsserted(() -> assertThat(log)
-                            .anyMatch(line ->
-                                    line.matches(".*waiting [56]\\d{4} ms.*to shorten this wait, lower addressLag.*")));
+                            .anyMatch(line -> line.matches(".*failed over.*addressLag.* wait [56]\\d{4} ms.*")));
         }
     }
 

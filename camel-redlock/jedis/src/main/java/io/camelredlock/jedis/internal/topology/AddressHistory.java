@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.topology;
+
+import io.camelredlock.core.RedlockOptions;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the masters that one member has found behind an address, and decides whether locks may still live on another server than
+ * the present one (S-D3, S-D4, S-T7). Does no I/O. Safe for use by several threads.
+ */
+public final class AddressHistory {
+
+    /**
+     * What a master shows to a new connection.
+     *
+     * @param runId identifies its process
+     * @param marker the marker of its data; empty if it has no valid one
+     * @param ageMillis how long it has had that marker, at most its uptime; 0 without one
+     * @param followsAnother whether it shows a promotion, or its marker says that the address has returned to it
+     * @param hasLostReplicas whether it had replicas and no longer hears from any
+     * @param idleMillis how long no member has used it; matters only if it has lost its replicas
+     */
+    public record Arrival(
+            String runId,
+            String marker,
+            long ageMillis,
+            boolean followsAnother,
+            boolean hasLostReplicas,
+            long idleMillis) {}
+
+    private static final Duration DEFAULT_LAG = Duration.ofSeconds(60);
+    private static final int REMEMBERED_SERVERS = 16;
+
+    private final @Nullable Duration addressLag;
+    private final Duration probeValidity;
+    private final long longestHoldMillis;
+
+    /** The marker that each earlier master had when the address left it, by run id. */
+    private final Map<String, String> left = new LinkedHashMap<>();
+
+    private String runId = "";
+    private String marker = "";
+    private long seenNanos;
+
+    /** When the address last led to another master; empty once the member uses the present one. */
+    private OptionalLong elsewhereNanos = OptionalLong.empty();
+
+    public AddressHistory(@Nullable Duration addressLag, RedlockOptions engine) {
+        this.addressLag = addressLag;
+        this.probeValidity = ProbeSchedule.validity(engine.longestMaxTtl());
+        this.longestHoldMillis = engine.longestHold().toMillis();
+    }
+
+    /** Records that a connection or probe, begun at this time, reached this master. */
+    public synchronized void saw(String masterRunId, long startNanos) {
+        if (!runId.isEmpty() && startNanos - seenNanos < 0) {
+            return; // The late result of a probe for an earlier connection.
+        }
+        if (!runId.isEmpty() && !runId.equals(masterRunId)) {
+            if (left.size() == REMEMBERED_SERVERS) {
+                left.remove(left.keySet().iterator().next());
+            }
+            left.merge(runId, marker, (before, latest) -> latest.isEmpty() ? before : latest);
+            marker = "";
+            elsewhereNanos = OptionalLong.of(seenNanos);
+        }
+        runId = masterRunId;
+        seenNanos = startNanos;
+    }
+
+    /** Records that the member accepts this marker of this master. That counts for nothing once a probe has found another. */
+    public synchronized void uses(String masterRunId, String acceptedMarker) {
+        if (runId.equals(masterRunId)) {
+            marker = acceptedMarker;
+            left.remove(runId);
+            elsewhereNanos = OptionalLong.empty();
+        }
+    }
+
+    /**
+     * Whether nothing suggests that another server has granted locks since the present master started. If this one is unused,
+     * its marker may then date from its start (S-T7).
+     *
+     * @param standsAlone whether the master shows that it was not promoted, and has lost no replicas
+     */
+    public synchronized boolean mayDateFromStart(boolean standsAlone) {
+        return standsAlone && left.isEmpty() && marker.isEmpty() && lag(false).isZero();
+    }
+
+    /** Whether the address may have led to another master since this one got its marker. The member then replaces it (S-D4). */
+    public synchronized boolean isReturn(Arrival server, long nowNanos) {
+        return !lag(true).isZero() && (wasLeft(server) || hasOverlapped(server, nowNanos) || isAbandoned(server));
+    }
+
+    /** Other members reach the former master until the address has moved for them, and notice that at their next probe (S-D3). */
+    public Duration predecessorLag(boolean followsAnother) {
+        Duration lag = lag(followsAnother);
+        return lag.isZero() ? lag : lag.plus(probeValidity);
+    }
+
+    /** This member has left the server before, and no other member has marked the return since. */
+    private boolean wasLeft(Arrival server) {
+        String before = left.get(server.runId());
+        return before != null && (!server.followsAnother() || (!before.isEmpty() && before.equals(server.marker())));
+    }
+
+    /** The marker existed while the address led elsewhere, for longer than the wait for that marker allows. A restart never does that. */
+    private boolean hasOverlapped(Arrival server, long nowNanos) {
+        if (elsewhereNanos.isEmpty()) {
+            return false;
+        }
+        long sinceMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - elsewhereNanos.getAsLong());
+        return server.ageMillis() - sinceMillis > lag(server.followsAnother()).toMillis();
+    }
+
+    /** A master that was cut off and replaced looks like this. A new marker shows that another member has just arrived. */
+    private boolean isAbandoned(Arrival server) {
+        boolean isJustMarked =
+                server.followsAnother() && !server.marker().isEmpty() && server.ageMillis() < longestHoldMillis;
+        return server.hasLostReplicas() && server.idleMillis() > longestHoldMillis && !isJustMarked;
+    }
+
+    private Duration lag(boolean followsAnother) {
+        if (addressLag != null) {
+            return addressLag;
+        }
+        return followsAnother ? DEFAULT_LAG : Duration.ZERO;
+    }
+}
