@@ -6,6 +6,7 @@ import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.MissingPermission;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
@@ -15,6 +16,8 @@ final class ClusterQuery implements Witness.Query<ClusterView> {
 
     private final boolean tls;
     private final CredentialsSource credentials;
+    private String lastLayout = "";
+    private @Nullable ClusterView lastView;
 
     ClusterQuery(boolean tls, CredentialsSource credentials) {
         this.tls = tls;
@@ -37,7 +40,31 @@ final class ClusterQuery implements Witness.Query<ClusterView> {
         if (reply instanceof JedisDataException error) {
             throw new JedisConnectionException(explain(error));
         }
-        return ClusterView.parse(String.valueOf(SafeEncoder.encodeObject(reply)), tls);
+        String text = String.valueOf(SafeEncoder.encodeObject(reply));
+        String layout = withoutPingTimes(text);
+        if (lastView == null || !layout.equals(lastLayout)) {
+            lastView = ClusterView.parse(text, tls);
+            lastLayout = layout;
+        }
+        return lastView;
+    }
+
+    /** Leaves out the fifth and sixth field of each line. The rest rarely changes, and parsing it costs far more than this. */
+    private static String withoutPingTimes(String reply) {
+        StringBuilder rest = new StringBuilder(reply.length());
+        reply.lines()
+                .forEach(line -> rest.append(line.substring(0, afterFields(line, 4)))
+                        .append(line.substring(afterFields(line, 6)))
+                        .append('\n'));
+        return rest.toString();
+    }
+
+    private static int afterFields(String line, int count) {
+        int index = 0;
+        for (int field = 0; field < count; field++) {
+            index = line.indexOf(' ', index) + 1;
+        }
+        return index;
     }
 
     private static String explain(JedisDataException error) {

@@ -12,8 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which answers belong to the member's Redis Cluster, whom to ask, and at which address a master is reached (S-K2). Not thread-safe. */
 final class ClusterVotes {
@@ -204,32 +206,38 @@ final class ClusterVotes {
                 .filter(answer -> !failing.contains(answer.address()))
                 .forEach(answer -> ids.put(answer.address(), answer.view().selfId()));
         toAsk = new HashSet<>();
-        reachedAt.keySet().retainAll(nodes.keySet());
+        Map<String, NodeAddress> before = Map.copyOf(reachedAt);
+        reachedAt.clear();
         nodes.forEach((id, addresses) -> {
             List<NodeAddress> working = addresses.stream()
                     .filter(address -> id.equals(ids.get(address)))
                     .toList();
-            Collection<NodeAddress> best = working.isEmpty() ? addresses : working;
-            reachedAt.compute(
-                    id,
-                    (key, before) -> before != null && best.contains(before)
-                            ? before
-                            : best.stream().findFirst().orElse(null));
-            if (working.isEmpty()) {
-                tryInTurn(addresses);
-            } else {
-                toAsk.add(reachedAt.get(id));
+            Optional<NodeAddress> chosen = keeping(before.get(id), working.isEmpty() ? addresses : working);
+            if (!working.isEmpty()) {
+                toAsk.add(chosen.orElseThrow());
+            } else if (tryInTurn(addresses) && addresses.size() > 1) {
+                return; // It is too early to tell which of its addresses works.
             }
+            chosen.ifPresent(address -> reachedAt.put(id, address));
         });
     }
 
-    private void tryInTurn(Set<NodeAddress> addresses) {
+    /** Another address would make the node reconnect, so the present one stays if it is among the best. */
+    private static Optional<NodeAddress> keeping(@Nullable NodeAddress present, Collection<NodeAddress> best) {
+        return present != null && best.contains(present)
+                ? Optional.of(present)
+                : best.stream().findFirst();
+    }
+
+    /** Asks up to the first address that has had no result yet, and returns whether there is one. */
+    private boolean tryInTurn(Set<NodeAddress> addresses) {
         for (NodeAddress address : addresses) {
             toAsk.add(address);
             if (isPending(address)) {
-                return;
+                return true;
             }
         }
+        return false;
     }
 
     private List<Answer> answersAt(Iterable<NodeAddress> addresses) {

@@ -149,6 +149,7 @@ public final class ClusterWitnesses {
     }
 
     private synchronized String disagreement(CellLocator locator) {
+        votes.update(settings.now());
         String answers = witnesses.values().stream()
                 .sorted(Comparator.comparing(witness -> witness.address().toString()))
                 .limit(MOST_DESCRIBED)
@@ -158,12 +159,13 @@ public final class ClusterWitnesses {
             return "its addresses lead to more than one Redis Cluster" + answers + "; list nodes of one cluster only";
         }
         String shortage = shortage();
-        // If an announced address works, the announcements are not the cause.
-        boolean reachesAnnounced = votes.toAsk().stream()
-                .filter(address -> !uri.addresses().contains(address))
-                .map(witnesses::get)
-                .anyMatch(witness -> witness != null && !witness.isFailing());
-        boolean mayBeMisannounced = !shortage.isEmpty() && !reachesAnnounced;
+        // Announcements are not the cause if one of them works, or if the member has reached this master before.
+        boolean mayBeMisannounced = !shortage.isEmpty()
+                && !locator.hasReachedMaster()
+                && votes.toAsk().stream()
+                        .filter(address -> !uri.addresses().contains(address))
+                        .map(witnesses::get)
+                        .allMatch(witness -> witness == null || witness.isFailing());
         return "no majority of the cluster's nodes names a master for slot " + locator.cell.slot()
                 + (shortage.isEmpty() ? "" : ": " + shortage) + answers
                 + (mayBeMisannounced

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.topology.MajorityMaster.Term;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,12 +15,13 @@ public final class SentinelLocator extends WitnessedLocator {
 
     private final List<Witness<SentinelView>> sentinels;
     private final SentinelVotes votes;
+    private final AddressProbe probe;
     private final Set<NodeAddress> asked = new HashSet<>();
 
     public SentinelLocator(NodeUri group, TopologySettings settings) {
         super(group, "", settings);
-        RedlockOptions engine = settings.engine();
-        this.votes = new SentinelVotes(group.addresses(), engine.longestMaxTtl().plus(engine.drift()));
+        this.votes = new SentinelVotes(group.addresses(), settings.engine().longestHold());
+        this.probe = new AddressProbe(settings, this::wakeNode);
         this.sentinels = group.addresses().stream()
                 .map(address -> new Witness<>(
                         address, true, settings, new SentinelQuery(group, settings, this::refresh), this::asked))
@@ -35,6 +36,7 @@ public final class SentinelLocator extends WitnessedLocator {
     @Override
     public void close() {
         super.close();
+        probe.close();
         sentinels.forEach(Witness::close);
     }
 
@@ -51,11 +53,12 @@ public final class SentinelLocator extends WitnessedLocator {
     }
 
     @Override
-    synchronized void requireNamed(Master master, String runId) {
-        if (!votes.accepts(master, runId)) {
-            throw new JedisConnectionException("the Sentinels name the master by different addresses, and this one"
-                    + " leads to another server here");
-        }
+    Binding bind(Term term) {
+        return new ProbedBinding(term);
+    }
+
+    private synchronized boolean accepts(Master master, String runId) {
+        return votes.accepts(master, runId);
     }
 
     private synchronized void asked(Witness<SentinelView> sentinel, @Nullable SentinelView view, long askedNanos) {
@@ -64,5 +67,31 @@ public final class SentinelLocator extends WitnessedLocator {
         }
         asked.add(sentinel.address());
         count(votes.reports(), asked.size() == sentinels.size());
+    }
+
+    /** Sentinels may name a service or a host name, which can pass to another server within one epoch (S-D2). */
+    private final class ProbedBinding extends TermBinding {
+
+        private final AddressProbe.Watch watch;
+
+        ProbedBinding(Term term) {
+            super(term);
+            this.watch = probe.watch(master().address());
+        }
+
+        @Override
+        public void connected(String runId) {
+            if (!accepts(master(), runId)) {
+                throw new JedisConnectionException("the Sentinels name the master by different addresses, and this"
+                        + " one leads the member to another server");
+            }
+            super.connected(runId);
+            watch.connected(runId);
+        }
+
+        @Override
+        public boolean isValid() {
+            return super.isValid() && watch.isValid();
+        }
     }
 }

@@ -38,8 +38,15 @@ abstract class WitnessedLocator implements MasterLocator {
     /** Says which setting of the servers corrects an address that the client cannot reach. */
     abstract String announceAdvice();
 
-    /** Throws a {@link JedisConnectionException} if a connection to the master has reached a server that the witnesses do not mean. */
-    void requireNamed(Master master, String runId) {}
+    /** Creates the binding of a new connection. */
+    Binding bind(Term term) {
+        return new TermBinding(term);
+    }
+
+    /** Tells the node that its binding may have ended. */
+    final void wakeNode() {
+        wakeUp.run();
+    }
 
     @Override
     public final String name() {
@@ -59,7 +66,7 @@ abstract class WitnessedLocator implements MasterLocator {
         } catch (InterruptedException ignored) {
             // An interrupt only shortens the wait; the node tries again.
         }
-        return term().map(TermBinding::new).orElseThrow(() -> new JedisConnectionException(disagreement()));
+        return term().map(this::bind).orElseThrow(() -> new JedisConnectionException(disagreement()));
     }
 
     @Override
@@ -72,6 +79,11 @@ abstract class WitnessedLocator implements MasterLocator {
         return majority.term().filter(term -> term.isValid(settings.now()));
     }
 
+    /** Whether a connection has ever reached a master of this node. */
+    final boolean hasReachedMaster() {
+        return reached != null;
+    }
+
     /** Counts the latest report of each witness. The caller holds a lock, so that an older count never follows a newer one. */
     final void count(List<WitnessReport> reports, boolean isComplete) {
         Optional<Term> before = majority.term();
@@ -81,14 +93,15 @@ abstract class WitnessedLocator implements MasterLocator {
                     name,
                     majority.term().orElseThrow().master(),
                     before.map(term -> " instead of " + term.master()).orElse(""));
-            wakeUp.run();
+            wakeNode();
         }
         if (isComplete || majority.term().isPresent()) {
             firstResult.countDown();
         }
     }
 
-    private final class TermBinding implements Binding {
+    /** Lasts as long as the majority keeps naming its master. */
+    class TermBinding implements Binding {
 
         private final Term term;
         private final Master master;
@@ -107,7 +120,6 @@ abstract class WitnessedLocator implements MasterLocator {
 
         @Override
         public void connected(String runId) {
-            requireNamed(master, runId);
             reached = master;
         }
 

@@ -55,6 +55,9 @@ class ClusterVotesTest {
         votes.failed(address("name-0"));
         votes.update(now);
         assertThat(votes.toAsk()).contains(address("ip-0"));
+        assertThat(votes.reports(Cell.FIRST))
+                .as("no node connects to the host name")
+                .isEmpty();
         answer(address("ip-0"), "0");
 
         assertThat(votes.toAsk()).containsOnly(address("ip-0"), address("name-1"));

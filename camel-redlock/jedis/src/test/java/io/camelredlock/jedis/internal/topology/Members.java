@@ -45,9 +45,9 @@ final class Members implements AutoCloseable, Metrics {
         return JedisOptions.builder().nodes(nodes);
     }
 
-    /** The drift factor and the node timeout leave room for a busy machine. */
+    /** The node timeout leaves room for a busy machine. */
     static RedlockOptionsBuilder options() {
-        return RedlockOptions.builder().ttl(TTL).nodeTimeout(TTL.dividedBy(4)).driftFactor(0.05);
+        return RedlockOptions.builder().ttl(TTL).nodeTimeout(TTL.dividedBy(4));
     }
 
     static ConditionFactory patiently() {

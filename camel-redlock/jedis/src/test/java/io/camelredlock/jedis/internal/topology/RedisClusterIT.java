@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import redis.clients.jedis.Jedis;
 
 /** Fail-overs and resharding of real clusters. {@link Members} fails a scenario in which two lead at once. */
 @SuppressWarnings("EnumOrdinal") // Spreads the faults over the shards.
+@Tag("slow")
 class RedisClusterIT {
 
     @TestFactory
@@ -45,9 +47,7 @@ class RedisClusterIT {
 
     /** Each member discovers the cluster through another node. */
     private static long compete(RedisNodes nodes, Members members) {
-        // After a fail-over both other cells must answer within half the drift, or a free lock waits (S-T4).
-        nodes.forEach(seed -> members.compete(
-                1, on("redis-cluster://localhost:" + seed.port()), options().driftFactor(0.15)));
+        nodes.forEach(seed -> members.compete(1, on("redis-cluster://localhost:" + seed.port())));
         long term = members.awaitTermAfter(0);
         members.assertLasts(term, TTL.dividedBy(2));
         return term;

@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.slf4j.LoggerFactory;
 
 /** Fail-overs and restarts of real Sentinel groups. {@link Members} fails a scenario in which two lead at once. */
+@Tag("slow")
 class SentinelIT {
 
     private interface OnGroup {

@@ -52,6 +52,7 @@ class WitnessAccessIT {
     }
 
     @TestFactory
+    @Tag("slow")
     List<DynamicTest> scenarios() {
         return new Scenarios()
                 .add("traffic to Sentinels", () -> sentinelUsers(WitnessAccessIT::assertTraffic))
@@ -128,8 +129,8 @@ class WitnessAccessIT {
                 options.nodes(nodes.addresses().replace(witness.address(), link.address()));
             }
             Duration ttl = RedlockOptions.defaults().ttl();
-            Redlock engine = awaitVotes(
-                    members.connect(options, options().ttl(ttl).maxTtl(ttl).driftFactor(0.15)));
+            Redlock engine =
+                    awaitVotes(members.connect(options, options().ttl(ttl).maxTtl(ttl)));
 
             // A Sentinel has no statistics per command, so count the bytes: one question has 153.
             LongSupplier questions = () -> isSentinel ? link.requestBytes() / 153 : witness.calls("cluster|nodes");
