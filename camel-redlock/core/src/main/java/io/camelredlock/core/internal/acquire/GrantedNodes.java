@@ -107,6 +107,11 @@ final class GrantedNodes {
             }
 
             @Override
+            public void settled(Votes all) {
+                course.settled(all);
+            }
+
+            @Override
             public void late(int node, Vote vote) {
                 votes = votes.with(node, vote);
                 joinLate();

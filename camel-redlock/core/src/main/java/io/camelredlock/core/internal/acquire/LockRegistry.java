@@ -10,9 +10,11 @@ import io.camelredlock.core.internal.lease.Handover;
 import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.time.Alarm;
+import java.util.BitSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,6 +29,7 @@ public final class LockRegistry {
     private final LocalWaitQueue queue = new LocalWaitQueue();
     private final Set<AcquireLoop> loops = ConcurrentHashMap.newKeySet();
     private final InFlight attempts = new InFlight();
+    private final AtomicReference<BitSet> silent = new AtomicReference<>(new BitSet());
     private volatile boolean closed;
 
     public LockRegistry(NodeGroup nodes, Leases leases) {
@@ -89,7 +92,7 @@ public final class LockRegistry {
 
     private CompletableFuture<AttemptResult> attempt(Caller caller, Runnable beforeWait) {
         Supplier<CompletableFuture<AttemptResult>> attempt =
-                () -> new AcquireAttempt(nodes, leases, caller).run(beforeWait);
+                () -> new AcquireAttempt(nodes, leases, caller, silent).run(beforeWait);
         WaitCheck check = new WaitCheck(nodes, caller);
         return check.isNeeded()
                 ? check.run()

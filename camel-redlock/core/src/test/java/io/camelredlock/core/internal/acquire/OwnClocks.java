@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.Environment;
+import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Scheduler;
@@ -35,8 +37,8 @@ final class OwnClocks implements Ticker, Scheduler {
                 .memberId("own")
                 .build();
         Environment environment = new Environment(this, this, Runnable::run, new Random(3), () -> {});
-        List<StampedNode> nodes = links.stream()
-                .map(link -> new StampedNode(link, () -> steppedNanos))
+        List<RewritingNode> nodes = links.stream()
+                .map(link -> new RewritingNode(link, this::stamped))
                 .toList();
         member = new ModelCluster.Member(links, new Redlock(nodes, options, environment));
     }
@@ -78,5 +80,12 @@ final class OwnClocks implements Ticker, Scheduler {
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
         return clock.schedule(task, (long) Math.ceil(delayNanos * timers));
+    }
+
+    /** The connection notes by our stepped clock when it sent and received. */
+    private Evidence stamped(Evidence shown) {
+        ClockSample clock = shown.clock();
+        return shown.withClock(new ClockSample(
+                clock.nodeMillis(), clock.sentNanos() + steppedNanos, clock.receivedNanos() + steppedNanos));
     }
 }

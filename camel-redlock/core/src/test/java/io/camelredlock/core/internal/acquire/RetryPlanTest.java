@@ -7,11 +7,14 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Environment;
 import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
+import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.time.Timers;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,27 @@ class RetryPlanTest {
         assertThat(plan.afterTaken(1, WINNER)).isBetween(5 * SECOND, 6 * SECOND);
         assertThat(plan.afterRelease(2, 100)).as("old news from a slow node").isEqualTo(RetryPlan.UNCHANGED);
         assertThat(plan.afterRelease(0, 99)).isBetween(1L, SECOND);
+    }
+
+    @Test
+    void theReleasesOfContendersDoNotEndThePauseAfterASplitVote() {
+        Votes split = Votes.none(3)
+                .with(0, Votes.vote("node-1", Answer.granted(List.of())))
+                .with(1, Votes.vote("node-2", Answer.held(WINNER)));
+        plan.afterRelease(0, 1);
+        plan.afterRelease(1, 1);
+        assertThat(plan.afterAttempt(new AttemptResult(null, split, Quorum.of(3), 0, null)))
+                .isPositive();
+
+        plan.attemptStarted();
+        plan.afterAttempt(new AttemptResult(null, split, Quorum.of(3), 0, null));
+        plan.afterRelease(0, 1);
+        assertThat(plan.afterRelease(1, 1)).isEqualTo(RetryPlan.UNCHANGED);
+
+        plan.afterTaken(0, WINNER);
+        plan.afterTaken(1, WINNER);
+        plan.afterRelease(0, 1);
+        assertThat(plan.afterRelease(1, 1)).as("the release of a real holder").isZero();
     }
 
     @Test

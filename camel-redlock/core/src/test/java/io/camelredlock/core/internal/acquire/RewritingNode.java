@@ -3,7 +3,6 @@ package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
-import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeListener;
@@ -11,24 +10,16 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ForwardingNode;
 import io.camelredlock.core.model.ModelNode;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
-/** A connection that notes when it sent and received by a clock that is ahead of the model's. */
-record StampedNode(ModelNode link, LongSupplier aheadNanos) implements ForwardingNode {
-
-    private Evidence stamped(Evidence shown) {
-        ClockSample clock = shown.clock();
-        long ahead = aheadNanos.getAsLong();
-        ClockSample moved =
-                new ClockSample(clock.nodeMillis(), clock.sentNanos() + ahead, clock.receivedNanos() + ahead);
-        return shown.withClock(moved);
-    }
+/** A connection that rewrites the evidence of every reply. */
+record RewritingNode(ModelNode link, UnaryOperator<Evidence> rewrite) implements ForwardingNode {
 
     @Override
     public Optional<Answer> submit(Call call) {
         call.begin();
         return link.submit(
-                new Call(call.command(), answer -> call.answer(answer.withEvidence(stamped(answer.evidence())))));
+                new Call(call.command(), answer -> call.answer(answer.withEvidence(rewrite.apply(answer.evidence())))));
     }
 
     @Override
@@ -52,7 +43,7 @@ record StampedNode(ModelNode link, LongSupplier aheadNanos) implements Forwardin
 
             @Override
             public void observed(Node node, Evidence evidence) {
-                listener.observed(self, stamped(evidence));
+                listener.observed(self, rewrite.apply(evidence));
             }
         });
     }
