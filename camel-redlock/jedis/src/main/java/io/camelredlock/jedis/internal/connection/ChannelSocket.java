@@ -100,6 +100,12 @@ public final class ChannelSocket extends Socket {
         return channel.isConnected();
     }
 
+    /** TLS asks for the port. The inherited method would open a second socket. */
+    @Override
+    public int getPort() {
+        return channel.socket().getPort();
+    }
+
     @Override
     public boolean isBound() {
         return isConnected();
@@ -114,6 +120,7 @@ public final class ChannelSocket extends Socket {
     public void close() throws IOException {
         isClosed = true;
         channel.close();
+        super.close(); // in case a TLS provider has called another inherited method that opens a socket
         for (Readiness each : new Readiness[] {connecting, idle, input, output}) {
             if (each != null) {
                 each.close();

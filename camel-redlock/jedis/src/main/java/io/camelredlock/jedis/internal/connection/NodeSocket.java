@@ -9,7 +9,12 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -37,10 +42,10 @@ public final class NodeSocket implements JedisSocketFactory {
     @Override
     public Socket createSocket() {
         JedisConnectionException failure = new JedisConnectionException("the name has no address");
-        for (InetAddress host : lookUp()) {
+        for (InetAddress host : lookUp(address.host())) {
             try {
-                Socket connected = connect(new InetSocketAddress(host, address.port()));
-                return address.tls() ? handshake(connected) : connected;
+                InetSocketAddress target = new InetSocketAddress(host, address.port());
+                return address.tls() ? connectWithTls(target) : connect(target);
             } catch (IOException unreachable) {
                 close();
                 failure = new JedisConnectionException(unreachable);
@@ -89,9 +94,27 @@ public final class NodeSocket implements JedisSocketFactory {
         return present;
     }
 
-    private InetAddress[] lookUp() {
+    /**
+     * The JVM remembers a failed look-up for 10 s, long enough to cost the node its vote (S-D2). Its cache minds case and DNS does
+     * not, so another spelling reaches the resolver. Reusing the last address instead would hide a move for longer than S-D3 waits.
+     */
+    private static InetAddress[] lookUp(String name) {
         try {
-            return InetAddress.getAllByName(address.host());
+            return InetAddress.getAllByName(name);
+        } catch (UnknownHostException perhapsRemembered) {
+            return lookUpAgain(name);
+        }
+    }
+
+    private static InetAddress[] lookUpAgain(String name) {
+        char[] spelling = name.toUpperCase(Locale.ROOT).toCharArray();
+        for (int i = 1; i < spelling.length; i++) {
+            if (ThreadLocalRandom.current().nextBoolean()) {
+                spelling[i] = Character.toLowerCase(spelling[i]);
+            }
+        }
+        try {
+            return InetAddress.getAllByName(new String(spelling));
         } catch (UnknownHostException unknown) {
             throw new JedisConnectionException(unknown);
         }
@@ -107,20 +130,39 @@ public final class NodeSocket implements JedisSocketFactory {
         return socket;
     }
 
-    private Socket handshake(Socket connected) throws IOException {
+    /** A handshake checks the certificate against one name, so each further name needs another connection. */
+    private Socket connectWithTls(InetSocketAddress target) throws IOException {
+        List<String> names = address.certifiedNames();
+        List<SSLException> refusals = new ArrayList<>();
+        for (String name : names) {
+            try {
+                return handshake(connect(target), name);
+            } catch (SSLHandshakeException refused) {
+                close();
+                refusals.add(refused);
+            }
+        }
+        SSLException first = refusals.get(0);
+        throw names.size() == 1
+                ? first
+                : new SSLException(
+                        first.getMessage() + "; also tried the configured names " + names.subList(1, names.size()),
+                        first);
+    }
+
+    private Socket handshake(Socket connected, String name) throws IOException {
         SSLSocketFactory factory = options.sslSocketFactory() != null
                 ? options.sslSocketFactory()
                 : (SSLSocketFactory) SSLSocketFactory.getDefault();
-        SSLSocket secure = (SSLSocket) factory.createSocket(connected, address.host(), address.port(), true);
+        SSLSocket secure = (SSLSocket) factory.createSocket(connected, name, address.port(), true);
         secure.setSSLParameters(parameters());
         try {
             secure.startHandshake();
         } catch (SocketTimeoutException silent) {
             throw new SSLException("no answer to its handshake in time; does that port use TLS?", silent);
         }
-        if (options.hostnameVerifier() != null
-                && !options.hostnameVerifier().verify(address.host(), secure.getSession())) {
-            throw new SSLException("the certificate is not for " + address.host());
+        if (options.hostnameVerifier() != null && !options.hostnameVerifier().verify(name, secure.getSession())) {
+            throw new SSLHandshakeException("the hostnameVerifier refused the certificate for " + name);
         }
         return secure;
     }

@@ -22,11 +22,18 @@ import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 
 /** A Sentinel group and a cluster whose servers speak TLS themselves. */
+@Tag("slow")
 class WitnessTlsIT {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path folder;
@@ -47,8 +54,10 @@ class WitnessTlsIT {
                 "tls-cert-file %1$s%ntls-key-file %1$s%ntls-ca-cert-file %1$s%ntls-auth-clients no%n".formatted(pem));
     }
 
-    @Test
-    void locksThroughASentinel() throws Exception {
+    /** The certificate has only the name localhost. */
+    @ParameterizedTest
+    @ValueSource(strings = {"localhost", "127.0.0.1"})
+    void locksThroughASentinelThatAnnounces(String master) throws Exception {
         try (RedisNodes nodes = server().start()) {
             int masterPort = listenForTls(nodes.get(0));
             int port = freePort();
@@ -62,7 +71,7 @@ class WitnessTlsIT {
                             "tls-replication yes",
                             "sentinel resolve-hostnames yes",
                             "sentinel announce-hostnames yes",
-                            "sentinel monitor main localhost " + masterPort + " 1"));
+                            "sentinel monitor main " + master + " " + masterPort + " 1"));
             assertLocksBeside(
                     new ProcessBuilder(nodes.get(0).info("executable"), file.toString(), "--sentinel"),
                     "rediss-sentinel://localhost:" + port + "#main");
@@ -70,13 +79,42 @@ class WitnessTlsIT {
     }
 
     @Test
-    void locksInACluster() throws Exception {
-        try (RedisNodes nodes = server().unknown()
-                .arguments("--cluster-enabled", "yes", "--cluster-port", "" + freePort())
-                .start()) {
+    void locksInAClusterOfOneNode() throws Exception {
+        try (RedisNodes nodes = clusterNode()) {
             nodes.get(0).command("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
             assertLocks("rediss-cluster://localhost:" + listenForTls(nodes.get(0)));
         }
+    }
+
+    /** The engine reaches the owner of the slots only at the address that the other node announces. */
+    @Test
+    void locksInAClusterThatAnnouncesIpAddresses() throws Exception {
+        try (RedisNodes seed = clusterNode();
+                RedisNodes owner = clusterNode()) {
+            int seedPort = announceTls(seed.get(0));
+            int ownerPort = announceTls(owner.get(0));
+            owner.get(0).command("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+            String busPort =
+                    owner.get(0).ask(jedis -> jedis.configGet("cluster-port").get("cluster-port"));
+            seed.get(0).command("CLUSTER", "MEET", "127.0.0.1", "" + ownerPort, busPort);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(seed.get(0).ask(Jedis::clusterNodes))
+                            .containsPattern("127.0.0.1:" + ownerPort + ".* 0-16383"));
+
+            assertLocks("rediss-cluster://localhost:" + seedPort);
+        }
+    }
+
+    private RedisNodes clusterNode() throws IOException {
+        return server().unknown()
+                .arguments("--cluster-enabled", "yes", "--cluster-port", "" + freePort())
+                .start();
+    }
+
+    private static int announceTls(RedisNode node) throws IOException {
+        int port = listenForTls(node);
+        node.command("CONFIG", "SET", "cluster-announce-ip", "127.0.0.1", "cluster-announce-port", "" + port);
+        return port;
     }
 
     private void assertLocksBeside(ProcessBuilder sentinel, String uri) throws Exception {
@@ -94,11 +132,10 @@ class WitnessTlsIT {
                 JedisOptions.builder().nodes(uri).sslSocketFactory(trusting).build();
         try (Redlock engine = JedisRedlock.connect(
                 options, RedlockOptions.builder().ttl(Duration.ofSeconds(2)).build())) {
-            Duration patience = Duration.ofSeconds(30);
-            await().atMost(patience)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(engine.nodeConditions().values()).containsOnly("ok"));
-            assertThat(engine.acquire(engine.request("orders").timeout(patience).retryCount(RedlockOptions.UNLIMITED)))
+            assertThat(engine.acquire(engine.request("orders").timeout(TIMEOUT).retryCount(RedlockOptions.UNLIMITED)))
                     .isPresent();
         }
     }
