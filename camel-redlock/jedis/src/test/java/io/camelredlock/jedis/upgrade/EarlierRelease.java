@@ -2,6 +2,8 @@
 package io.camelredlock.jedis.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,63 +13,99 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.jspecify.annotations.Nullable;
 
-/** Release 0.1.0, compiled from the project's history together with {@link PortableMember}. */
-public final class EarlierRelease {
+/** A release, compiled from the project's history together with {@link PortableMember}. */
+public enum EarlierRelease {
+    V0_1_0("4c7c90f2ec1d3f654544776d93e78c4f9176e7c8", "src-docs/engine.md"),
+    V0_2_0("882efa99edbb7abbfc4b5c8528bec254e979d3da", "src-docs/redis.md");
 
     /** The settings of a {@link PortableMember} that logs in as the user of {@link #createUser}. */
     public static final String LOGIN = "username=worker password=password";
 
-    private static final String REVISION = "4c7c90f2ec1d3f654544776d93e78c4f9176e7c8";
     private static final List<String> MODULES = List.of("camel-redlock/core/src/main", "camel-redlock/jedis/src/main");
-    private static final String MANUAL = "src-docs/engine.md";
-    private static final Path FOLDER = Path.of("target", "release-0.1.0").toAbsolutePath();
+    private static final Path MEMBER =
+            Path.of("src/test/java", PortableMember.class.getName().replace('.', '/') + ".java");
 
-    private static @Nullable String classPath;
+    private final String revision;
+    private final String manual;
 
-    private EarlierRelease() {}
-
-    /** The release and its libraries, without any of today's classes. Skips the test in a source archive or a shallow clone. */
-    public static synchronized String classPath() {
-        if (classPath == null) {
-            try {
-                extract();
-                classPath = compile();
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
-        }
-        return classPath;
+    EarlierRelease(String revision, String manual) {
+        this.revision = revision;
+        this.manual = manual;
     }
 
-    /** Runs the {@code ACL SETUSER} command of the release's manual. A restart of the node removes the user. */
+    /** Creates the ACL user of the manual of 0.1.0. A restart of the node removes the user. */
     public static void createUser(RedisNode node) {
-        classPath();
-        try (Stream<String> lines = Files.lines(FOLDER.resolve(MANUAL))) {
+        V0_1_0.runAclLine(1, node);
+    }
+
+    /** Runs an {@code ACL SETUSER} command of the release's manual, counted from 1. Sentinels get the same login as the nodes. */
+    void runAclLine(int number, RedisNode node) {
+        try (Stream<String> lines = Files.lines(folder().resolve(manual))) {
             String command = lines.filter(line -> line.startsWith("ACL SETUSER"))
-                    .findFirst()
-                    .orElseThrow();
-            node.command("ACL", command.substring("ACL ".length()).split(" "));
+                    .toList()
+                    .get(number - 1);
+            node.command(
+                    "ACL",
+                    command.substring("ACL ".length())
+                            .replace("watcher", "worker")
+                            .split(" "));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    private static void extract() throws IOException {
-        String archive = Files.createDirectories(FOLDER).resolve("sources.tar").toString();
+    /** The release and its libraries, without any of today's classes. Skips the test in a source archive or a shallow clone. */
+    String classPath() {
+        try {
+            return classPath(folder());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private static String classPath(Path folder) throws IOException {
+        List<String> entries = new ArrayList<>(List.of(folder.resolve("classes").toString()));
+        MODULES.forEach(
+                module -> entries.add(folder.resolve(module + "/resources").toString()));
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (isLibrary(entry)) {
+                entries.add(entry);
+            }
+        }
+        return String.join(File.pathSeparator, entries);
+    }
+
+    /** Builds the release once for each version of the member. The file lock keeps out the other JVMs of the test run. */
+    private synchronized Path folder() throws IOException {
+        String name = "release-%s-%08x".formatted(this, Files.readString(MEMBER).hashCode());
+        Path folder = Files.createDirectories(Path.of("target", name)).toAbsolutePath();
+        try (FileChannel lock = FileChannel.open(folder.resolve("lock"), CREATE, WRITE)) {
+            lock.lock();
+            if (!Files.exists(folder.resolve("built"))) {
+                extract(folder);
+                compile(folder);
+                Files.createFile(folder.resolve("built"));
+            }
+        }
+        return folder;
+    }
+
+    private void extract(Path folder) {
+        String archive = folder.resolve("sources.tar").toString();
         List<String> git =
-                new ArrayList<>(List.of("git", "-C", "../..", "archive", "--output", archive, REVISION, MANUAL));
+                new ArrayList<>(List.of("git", "-C", "../..", "archive", "--output", archive, revision, manual));
         git.addAll(MODULES);
         String failure = failureOf(git);
-        assumeTrue(failure.isEmpty(), "needs release 0.1.0 from the git history: " + failure);
-        assertThat(failureOf(List.of("tar", "-xf", archive, "-C", FOLDER.toString())))
+        assumeTrue(failure.isEmpty(), "needs release " + this + " from the git history: " + failure);
+        assertThat(failureOf(List.of("tar", "-xf", archive, "-C", folder.toString())))
                 .isEmpty();
     }
 
@@ -82,26 +120,16 @@ public final class EarlierRelease {
         }
     }
 
-    private static String compile() throws IOException {
-        String classes = Files.createDirectories(FOLDER.resolve("classes")).toString();
-        List<String> entries = new ArrayList<>(List.of(classes));
-        MODULES.forEach(
-                module -> entries.add(FOLDER.resolve(module + "/resources").toString()));
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            if (isLibrary(entry)) {
-                entries.add(entry);
-            }
-        }
-        String path = String.join(File.pathSeparator, entries);
-        List<String> arguments =
-                new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", classes, "-cp", path));
-        arguments.add("src/test/java/" + PortableMember.class.getName().replace('.', '/') + ".java");
-        try (Stream<Path> files = Files.walk(FOLDER)) {
+    private static void compile(Path folder) throws IOException {
+        String classes = Files.createDirectories(folder.resolve("classes")).toString();
+        List<String> arguments = new ArrayList<>(
+                List.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", classes, "-cp", classPath(folder)));
+        arguments.add(MEMBER.toString());
+        try (Stream<Path> files = Files.walk(folder)) {
             files.map(Path::toString).filter(name -> name.endsWith(".java")).forEach(arguments::add);
         }
         int status = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new));
         assertThat(status).as("exit status of the compiler").isZero();
-        return path;
     }
 
     private static boolean isLibrary(String entry) throws IOException {
@@ -109,5 +137,11 @@ public final class EarlierRelease {
                 new URLClassLoader(new URL[] {Path.of(entry).toUri().toURL()}, null)) {
             return alone.findResource("io/camelredlock/") == null;
         }
+    }
+
+    /** The version, such as {@code 0.1.0}. */
+    @Override
+    public String toString() {
+        return name().substring(1).replace('_', '.');
     }
 }

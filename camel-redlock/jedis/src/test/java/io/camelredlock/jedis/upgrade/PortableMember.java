@@ -9,6 +9,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
@@ -27,11 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A member that uses only the API of 0.1.0, so that it runs on that release and on today's. It answers each command on standard input with
+ * A member that uses only the API of 0.1.0, so that it runs on every release. It answers each command on standard input with
  * one line, and reports to the {@link OwnershipLog} when it owns the lock {@code orders} or the leadership {@code reports}.
  *
  * <p>The arguments are {@code name=value}: nodes, and optionally previousNodes, clusterId, username, password, takeover, ttl and maxTtl
- * (milliseconds).
+ * (milliseconds). With {@code ttl=default} the engine has its default options.
  */
 final class PortableMember {
 
@@ -69,6 +70,9 @@ final class PortableMember {
         Optional.ofNullable(settings.get("clusterId")).ifPresent(nodes::clusterId);
         Optional.ofNullable(settings.get("username")).ifPresent(nodes::username);
         Optional.ofNullable(settings.get("password")).ifPresent(nodes::password);
+        if ("default".equals(settings.get("ttl"))) {
+            return JedisRedlock.connect(nodes.build(), RedlockOptions.defaults());
+        }
         Duration ttl = Duration.ofMillis(Long.parseLong(settings.getOrDefault("ttl", "3000")));
         var options = RedlockOptions.builder()
                 .ttl(ttl)
@@ -95,6 +99,7 @@ final class PortableMember {
                 case "handover" -> held.orElseThrow().handover(ttl);
                 case "release" -> held.orElseThrow().release();
                 case "holds" -> lockToken().isPresent();
+                case "force" -> redlock.forceRelease(Resource.lock(LOCK)).wasHeld();
                 case "cycle" -> cycle(Integer.parseInt(words[1]));
                 case "compete" -> compete();
                 case "resign" -> resign();

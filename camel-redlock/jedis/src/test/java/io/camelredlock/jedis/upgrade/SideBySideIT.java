@@ -1,176 +1,110 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.upgrade;
 
+import static io.camelredlock.jedis.upgrade.Deployment.safe;
+import static io.camelredlock.jedis.upgrade.PortableMember.LEADERSHIP;
+import static io.camelredlock.jedis.upgrade.PortableMember.LOCK;
 import static io.camelredlock.jedis.upgrade.VersionedMember.patiently;
+import static io.camelredlock.testkit.RedisNodes.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Takeover;
-import io.camelredlock.testkit.RedisBackend;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
-import java.util.ArrayList;
+import io.camelredlock.jedis.internal.topology.Scenarios;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 
-/** Members of 0.1.0 and of today share the nodes, as in a rolling update. All log in as the ACL user of the manual of 0.1.0. */
-class SideBySideIT {
+/** Members of each earlier release share three independent nodes with today's. */
+@Tag("slow")
+final class SideBySideIT {
 
-    private static final String ALL_VOTE = "[ok, ok, ok]";
+    private static final String CLASSIC = "takeover=CLASSIC";
 
-    private final RedisNodes nodes =
-            RedisNodes.builder().nodes(3).backend(RedisBackend.EMBEDDED).start();
-    private final OwnershipLog log = new OwnershipLog();
-    private final List<VersionedMember> members = new ArrayList<>();
-
-    @BeforeEach
-    void createUsers() {
-        nodes.forEach(EarlierRelease::createUser);
-    }
-
-    @AfterEach
-    void stopAll() {
-        members.forEach(VersionedMember::close);
-        nodes.close();
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"CLASSIC", "GUARDED"})
-    void takeTurnsAndAdoptEachOthersLeases(Takeover takeover) {
-        VersionedMember released = released(takeover);
-        VersionedMember current = current(takeover);
-
-        patiently().until(() -> {
-            members.forEach(member -> member.send("cycle 20"));
-            members.forEach(member -> assertThat(member.answer()).isEqualTo("20"));
-            return log.changesOfOwner(PortableMember.LOCK) > 20;
-        });
-        assertThat(released.ask("acquire")).isEqualTo("true");
-        for (int turn = 0; turn < 6; turn++) {
-            passLock(released, current);
-            passLock(current, released);
+    @TestFactory
+    List<DynamicTest> scenarios() {
+        Scenarios scenarios = new Scenarios();
+        for (EarlierRelease release : EarlierRelease.values()) {
+            scenarios
+                    .add(release + ": turns, guarded", safe(release, builder(), on -> takeTurnsAndAdopt(on, "")))
+                    .add(release + ": turns, classic", safe(release, builder(), on -> takeTurnsAndAdopt(on, CLASSIC)))
+                    .add(release + ": nodes restart empty", safe(release, builder(), this::leadWhileNodesRestart))
+                    .add(release + ": a majority loses the lock", safe(release, builder(), this::waitForEachOther))
+                    .add(release + ": classic overlaps", Deployment.of(release, builder(), this::classicOverlaps))
+                    .add(release + ": roll-back", safe(release, builder(), this::takeOverAfterRollBack));
         }
-
-        assertOneOwnerAtATime();
+        return scenarios.tests();
     }
 
-    @Test
-    void handOverLeadershipWhileNodesRestartEmpty() {
-        VersionedMember released = released(Takeover.GUARDED);
-        VersionedMember current = current(Takeover.GUARDED);
-        lead(released);
-        passLeadership(released, current);
-        passLeadership(current, released);
+    private void takeTurnsAndAdopt(Deployment deployment, String settings) {
+        VersionedMember released = deployment.released(settings);
+        VersionedMember current = deployment.current(settings);
 
-        restartEmpty(nodes.get(0));
-        passLeadership(released, current);
-        restartEmpty(nodes.get(1));
-        passLeadership(current, released);
-
-        assertThat(log.changesOfOwner(PortableMember.LEADERSHIP)).isEqualTo(4);
-        assertOneOwnerAtATime();
+        deployment.takeTurns(released, current, 20);
+        released.acquire();
+        for (int turn = 0; turn < 6; turn++) {
+            released.passLockTo(current);
+            current.passLockTo(released);
+        }
     }
 
-    @Test
-    void waitForEachOtherWhenAMajorityLosesTheLock() {
-        VersionedMember released = released(Takeover.GUARDED);
-        VersionedMember current = current(Takeover.GUARDED);
-        assertThat(released.ask("acquire")).isEqualTo("true");
+    private void leadWhileNodesRestart(Deployment deployment) {
+        VersionedMember released = deployment.released();
+        VersionedMember current = deployment.current();
+        released.lead();
+        released.passLeadershipTo(current);
+        current.passLeadershipTo(released);
 
-        acquireAfterDataLoss(current);
-        acquireAfterDataLoss(released);
+        deployment.restartEmpty(deployment.nodes().get(0));
+        List.of(released, current).forEach(VersionedMember::awaitAllVotes);
+        released.passLeadershipTo(current);
+        deployment.restartEmpty(deployment.nodes().get(1));
+        List.of(released, current).forEach(VersionedMember::awaitAllVotes);
+        current.passLeadershipTo(released);
 
-        assertThat(log.changesOfOwner(PortableMember.LOCK)).isEqualTo(2);
-        assertOneOwnerAtATime();
+        assertThat(deployment.log().changesOfOwner(LEADERSHIP)).isEqualTo(4);
+    }
+
+    private void waitForEachOther(Deployment deployment) {
+        VersionedMember released = deployment.released();
+        VersionedMember current = deployment.current();
+        released.acquire();
+
+        acquireAfterDataLoss(deployment, current);
+        acquireAfterDataLoss(deployment, released);
+
+        assertThat(deployment.log().changesOfOwner(LOCK)).isEqualTo(2);
     }
 
     /** The control: the same fault gives two owners without the guard, and the log shows them. */
-    @Test
-    void classicTakeoverOverlapsWhenAMajorityLosesTheLock() {
-        VersionedMember released = released(Takeover.CLASSIC);
-        VersionedMember current = current(Takeover.CLASSIC);
+    private void classicOverlaps(Deployment deployment) {
+        VersionedMember released = deployment.released(CLASSIC);
+        VersionedMember current = deployment.current(CLASSIC);
 
         patiently().until(() -> {
-            assertThat(released.ask("acquire")).isEqualTo("true");
-            acquireAfterDataLoss(current);
-            return !log.violations().isEmpty();
+            released.acquire();
+            acquireAfterDataLoss(deployment, current);
+            return !deployment.log().violations().isEmpty();
         });
     }
 
-    @Test
-    void theReleaseTakesOverAfterARollBack() {
-        VersionedMember current = current(Takeover.GUARDED);
-        lead(current);
-        restartEmpty(nodes.get(0));
-        assertThat(current.ask("acquire")).isEqualTo("true");
+    private void takeOverAfterRollBack(Deployment deployment) {
+        VersionedMember current = deployment.current();
+        current.lead();
+        deployment.restartEmpty(deployment.nodes().get(0));
+        current.awaitAllVotes();
+        current.acquire();
         current.close();
 
-        VersionedMember released = released(Takeover.GUARDED);
-        lead(released);
+        VersionedMember released = deployment.released();
+        released.lead();
         assertThat(released.ask("cycle 5")).isEqualTo("5");
 
-        assertThat(log.changesOfOwner(PortableMember.LOCK)).isOne();
-        assertOneOwnerAtATime();
+        assertThat(deployment.log().changesOfOwner(LOCK)).isOne();
     }
 
-    private VersionedMember released(Takeover takeover) {
-        VersionedMember member = connected(VersionedMember.released(log, settings(takeover)));
-        assertThat(member.ask("origin")).contains("release-0.1.0");
-        return member;
-    }
-
-    private VersionedMember current(Takeover takeover) {
-        return connected(VersionedMember.current(log, settings(takeover)));
-    }
-
-    private String settings(Takeover takeover) {
-        return "nodes=" + nodes.addresses() + " takeover=" + takeover + " " + EarlierRelease.LOGIN;
-    }
-
-    private VersionedMember connected(VersionedMember member) {
-        members.add(member);
-        member.await("conditions", ALL_VOTE);
-        return member;
-    }
-
-    private void restartEmpty(RedisNode node) {
-        node.kill();
-        node.restartEmpty();
-        assertThat(node.keys()).isEmpty();
-        EarlierRelease.createUser(node);
-        patiently().until(() -> !node.keys().isEmpty());
-        members.forEach(member -> member.await("conditions", ALL_VOTE));
-    }
-
-    private void acquireAfterDataLoss(VersionedMember next) {
-        nodes.get(0).flush();
-        nodes.get(1).flush();
-        assertThat(next.ask("acquire")).isEqualTo("true");
-    }
-
-    private static void passLock(VersionedMember from, VersionedMember to) {
-        assertThat(to.ask("try")).isEqualTo("false");
-        assertThat(to.ask("adopt " + from.ask("handover"))).isEqualTo("true");
-    }
-
-    private static void lead(VersionedMember member) {
-        member.ask("compete");
-        member.await("leads", "true");
-    }
-
-    private static void passLeadership(VersionedMember from, VersionedMember to) {
-        from.await("leads", "true");
-        to.ask("compete");
-        to.await("leader", from.ask("id"));
-        from.ask("resign");
-        to.await("leads", "true");
-    }
-
-    private void assertOneOwnerAtATime() {
-        members.forEach(VersionedMember::close);
-        assertThat(log.violations()).isEmpty();
+    private static void acquireAfterDataLoss(Deployment deployment, VersionedMember next) {
+        deployment.nodes().get(0).flush();
+        deployment.nodes().get(1).flush();
+        next.acquire();
     }
 }

@@ -14,7 +14,7 @@ import org.awaitility.core.ConditionFactory;
 /** Drives a {@link PortableMember} in a JVM of its own. Settings are its arguments, separated by blanks. */
 public final class VersionedMember implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final String name;
@@ -39,7 +39,11 @@ public final class VersionedMember implements AutoCloseable {
 
     /** Starts a member on release 0.1.0. */
     public static VersionedMember released(OwnershipLog log, String settings) {
-        return new VersionedMember("0.1.0", EarlierRelease.classPath(), log, settings);
+        return of(EarlierRelease.V0_1_0, log, settings);
+    }
+
+    static VersionedMember of(EarlierRelease release, OwnershipLog log, String settings) {
+        return new VersionedMember(release.toString(), release.classPath(), log, settings);
     }
 
     /** Starts a member on the classes under test. */
@@ -60,6 +64,35 @@ public final class VersionedMember implements AutoCloseable {
                         assertThat(ask(command)).as("%s: %s", name, command).isEqualTo(expected));
     }
 
+    /** Competes until it leads. */
+    void lead() {
+        ask("compete");
+        await("leads", "true");
+    }
+
+    /** Resigns once the successor has seen this member lead. */
+    void passLeadershipTo(VersionedMember successor) {
+        await("leads", "true");
+        successor.ask("compete");
+        successor.await("leader", ask("id"));
+        ask("resign");
+        successor.await("leads", "true");
+    }
+
+    /** Hands over the lock, which excludes the successor until then. */
+    void passLockTo(VersionedMember successor) {
+        assertThat(successor.ask("try")).isEqualTo("false");
+        assertThat(successor.ask("adopt " + ask("handover"))).isEqualTo("true");
+    }
+
+    void acquire() {
+        assertThat(ask("acquire")).as("%s acquires", name).isEqualTo("true");
+    }
+
+    void awaitAllVotes() {
+        patiently().untilAsserted(() -> assertThat(ask("conditions")).as(name).matches("\\[ok(, ok)*]"));
+    }
+
     void send(String command) {
         jvm.send(command);
     }
@@ -70,7 +103,7 @@ public final class VersionedMember implements AutoCloseable {
     }
 
     static ConditionFactory patiently() {
-        return Awaitility.await().atMost(PATIENCE).pollInSameThread().pollInterval(Duration.ofMillis(5));
+        return Awaitility.await().atMost(TIMEOUT).pollInSameThread().pollInterval(Duration.ofMillis(5));
     }
 
     /** Kills the JVM. */

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.upgrade;
+
+import static io.camelredlock.jedis.upgrade.VersionedMember.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.jedis.internal.topology.Scenarios;
+import io.camelredlock.testkit.RedisBackend;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Servers that members of one earlier release share with today's. All members log in as the ACL user of that release's manual. */
+final class Deployment implements AutoCloseable {
+
+    private final EarlierRelease release;
+    private final RedisNodes nodes;
+    private final OwnershipLog log = new OwnershipLog();
+    private final List<VersionedMember> members = new ArrayList<>();
+
+    private Deployment(EarlierRelease release, RedisNodes nodes) {
+        this.release = release;
+        this.nodes = nodes;
+    }
+
+    /** Runs the steps on new servers. The scenario fails if two members owned at once, or if a fencing token fell. */
+    static Scenarios.Scenario safe(EarlierRelease release, RedisNodes.Builder servers, Consumer<Deployment> steps) {
+        return of(release, servers, deployment -> {
+            steps.accept(deployment);
+            deployment.members.forEach(VersionedMember::close);
+            assertThat(deployment.log.violations()).isEmpty();
+        });
+    }
+
+    static Scenarios.Scenario of(EarlierRelease release, RedisNodes.Builder servers, Consumer<Deployment> steps) {
+        return () -> {
+            try (Deployment deployment = new Deployment(
+                    release, servers.backend(RedisBackend.EMBEDDED).start())) {
+                deployment.createUsers();
+                steps.accept(deployment);
+            }
+        };
+    }
+
+    RedisNodes nodes() {
+        return nodes;
+    }
+
+    OwnershipLog log() {
+        return log;
+    }
+
+    /** Starts a member of the earlier release, with these settings of a {@link PortableMember}, and waits until all nodes vote. */
+    VersionedMember released(String... settings) {
+        VersionedMember member = connected(VersionedMember.of(release, log, with(settings)));
+        assertThat(member.ask("origin")).contains("release-" + release);
+        return member;
+    }
+
+    /** The same with today's classes. */
+    VersionedMember current(String... settings) {
+        return connected(VersionedMember.current(log, with(settings)));
+    }
+
+    /** Lets both members compete for the lock until it has changed hands this often. */
+    void takeTurns(VersionedMember one, VersionedMember other, int changes) {
+        long before = log.changesOfOwner(PortableMember.LOCK);
+        patiently().until(() -> {
+            one.send("cycle " + changes);
+            other.send("cycle " + changes);
+            assertThat(List.of(one.answer(), other.answer())).containsOnly(String.valueOf(changes));
+            return log.changesOfOwner(PortableMember.LOCK) > before + changes;
+        });
+    }
+
+    /** Returns once a member has connected to the node again. */
+    void restartEmpty(RedisNode node) {
+        node.kill();
+        node.restartEmpty();
+        assertThat(node.keys()).isEmpty();
+        release.runAclLine(1, node);
+        patiently().until(() -> !node.keys().isEmpty());
+    }
+
+    @Override
+    public void close() {
+        members.forEach(VersionedMember::close);
+        nodes.close();
+    }
+
+    private void createUsers() {
+        boolean isReplicated = nodes.addresses().contains("://");
+        (isReplicated ? nodes.replication().servers() : nodes.all()).forEach(node -> release.runAclLine(1, node));
+        if (isReplicated) {
+            int line = nodes.addresses().contains("sentinel") ? 2 : 3;
+            nodes.replication().witnesses().forEach(witness -> release.runAclLine(line, witness));
+        }
+    }
+
+    private String with(String... settings) {
+        String own = String.join(" ", settings);
+        return (EarlierRelease.LOGIN + (own.contains("nodes=") ? "" : " nodes=" + nodes.addresses()) + " " + own)
+                .strip();
+    }
+
+    private VersionedMember connected(VersionedMember member) {
+        members.add(member);
+        member.awaitAllVotes();
+        return member;
+    }
+}
