@@ -23,7 +23,7 @@ final class RollingUpgradeIT {
 
     @TestFactory
     List<DynamicTest> scenarios() {
-        return new Scenarios()
+        return new Scenarios(6)
                 .add("Sentinel", safe(V0_2_0, builder().sentinel(), this::upgradeAndRollBack))
                 .add("Cluster", safe(V0_2_0, builder().cluster(), this::upgradeAndRollBack))
                 .add("Sentinel fails over", safe(V0_2_0, builder().sentinel(), this::failOverUnderEachRelease))

@@ -28,13 +28,14 @@ final class ShortWaitsBesideReleaseIT {
 
     @TestFactory
     List<DynamicTest> scenarios() {
-        return new Scenarios()
+        return new Scenarios(7)
                 .add("unused server", safe(V0_2_0, server().unknown(), this::unusedServer))
                 .add("forced by today's member", safe(V0_2_0, server(), on -> forceRelease(on, on.current(SHARED))))
                 .add("forced by 0.2.0", safe(V0_2_0, server(), on -> forceRelease(on, on.released(SHARED))))
                 .add("volatile-lru evicts", safe(V0_2_0, evicting("volatile-lru"), this::evict))
                 .add("allkeys-lru evicts", safe(V0_2_0, evicting("allkeys-lru"), this::evict))
                 .add("flush before today's member starts", safe(V0_2_0, server().unknown(), this::flushBeforeStart))
+                .add("classic overlaps", Deployment.of(V0_2_0, server(), this::classicOverlaps))
                 .tests();
     }
 
@@ -46,6 +47,16 @@ final class ShortWaitsBesideReleaseIT {
     private void evict(Deployment deployment) {
         new Pair(deployment)
                 .loseTheLockOfEach(server -> assertThat(server.evict()).isPositive());
+    }
+
+    /** The control: without a wait the log shows two owners. */
+    private void classicOverlaps(Deployment deployment) {
+        Pair pair = new Pair(deployment, "takeover=CLASSIC");
+
+        patiently().until(() -> {
+            pair.loseTheLockOfEach(RedisNode::flush);
+            return !deployment.log().violations().isEmpty();
+        });
     }
 
     private void unusedServer(Deployment deployment) {
@@ -105,12 +116,12 @@ final class ShortWaitsBesideReleaseIT {
         private final VersionedMember current;
         private final VersionedMember released;
 
-        Pair(Deployment deployment) {
+        Pair(Deployment deployment, String... settings) {
             server = deployment.nodes().get(0);
             currentLink = server.newProxy();
             releasedLink = server.newProxy();
-            current = deployment.current(SHARED, "nodes=" + currentLink.address());
-            released = deployment.released(SHARED, "nodes=" + releasedLink.address());
+            current = deployment.current(SHARED, "nodes=" + currentLink.address(), String.join(" ", settings));
+            released = deployment.released(SHARED, "nodes=" + releasedLink.address(), String.join(" ", settings));
         }
 
         void loseTheLockOfEach(Consumer<RedisNode> fault) {
