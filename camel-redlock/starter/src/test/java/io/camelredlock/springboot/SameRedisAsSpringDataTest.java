@@ -5,6 +5,10 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.jedis.JedisOptions;
 import java.util.Collection;
@@ -13,18 +17,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
@@ -36,13 +40,25 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /** Compares the cluster service with the connection factory that Spring Boot creates for Spring Data. Neither connects. */
-@ExtendWith(OutputCaptureExtension.class)
 final class SameRedisAsSpringDataTest {
 
-    private static final String WARNING = "Spring Data ignores";
-    private static final String OTHER_SERVER = "Spring Data may use another server";
+    private final Logger logger = (Logger) LoggerFactory.getLogger(SpringDataRedis.class.getPackageName());
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
     private record Target(String nodes, int database, String login, String sentinelLogin) {}
+
+    @BeforeEach
+    void captureLog() {
+        logger.setLevel(Level.WARN);
+        log.start();
+        logger.addAppender(log);
+    }
+
+    @AfterEach
+    void releaseLog() {
+        logger.detachAppender(log);
+        logger.setLevel(null);
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -74,10 +90,10 @@ final class SameRedisAsSpringDataTest {
                 "cluster.nodes=c1:1,c2:2 database=2 username=app password=secret",
                 "cluster.nodes[0]=::1:7000 url=rediss://app:secret@ignored:1 database=2"
             })
-    void agreesOnProperties(String settings, CapturedOutput log) {
+    void agreesOnProperties(String settings) {
         with(settings).run(context -> assertThat(ours(context)).isEqualTo(springData(context)));
 
-        assertThat(log).doesNotContain(WARNING, OTHER_SERVER);
+        assertThat(warnings()).isEmpty();
     }
 
     static Stream<Map<String, ?>> details() {
@@ -98,7 +114,7 @@ final class SameRedisAsSpringDataTest {
 
     @ParameterizedTest
     @MethodSource("details")
-    void agreesOnADetailsBeanWhateverThePropertiesSay(Map<String, ?> details, CapturedOutput log) {
+    void agreesOnADetailsBeanWhateverThePropertiesSay(Map<String, ?> details) {
         for (String settings : List.of(
                 "",
                 "host=a database=9 username=other password=other ssl.enabled=true",
@@ -110,7 +126,7 @@ final class SameRedisAsSpringDataTest {
                     .run(context -> assertThat(ours(context)).as(settings).isEqualTo(springData(context)));
         }
 
-        assertThat(log).doesNotContain(WARNING, OTHER_SERVER);
+        assertThat(warnings()).isEmpty();
     }
 
     /** A change of the database would split the election during a rolling upgrade, and one of the login could lock members out. */
@@ -120,28 +136,29 @@ final class SameRedisAsSpringDataTest {
         "url=redis://r1:7000 password=secret, password, 0, :secret",
         "url=redis://:secret@r1:7000 username=app, username, 0, app:secret"
     })
-    void keepsWhatRelease020ReadBesideAUrlAndWarns(
-            String settings, String key, int database, String login, CapturedOutput log) {
+    void keepsWhatRelease020ReadBesideAUrlAndWarns(String settings, String key, int database, String login) {
         with(settings)
                 .run(context -> assertThat(ours(context))
                         .isEqualTo(new Target("r1:7000", database, login, ""))
                         .isNotEqualTo(springData(context)));
 
-        assertThat(log).contains(WARNING + " spring.data.redis." + key).doesNotContain("secret");
+        assertThat(warnings())
+                .contains("Spring Data ignores spring.data.redis." + key)
+                .doesNotContain("secret");
     }
 
     @Test
-    void anOptionOfTheServiceEndsTheWarning(CapturedOutput log) {
+    void anOptionOfTheServiceEndsTheWarning() {
         with("url=redis://r1:7000 database=2")
                 .withPropertyValues("camel.cluster.redlock.database=2")
                 .run(context -> assertThat(ours(context).database()).isEqualTo(2));
 
-        assertThat(log).doesNotContain(WARNING, OTHER_SERVER);
+        assertThat(warnings()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(classes = {RedisStandaloneConfiguration.class, LettuceConnectionFactory.class})
-    void keepsThePropertiesBesideABeanOfSpringDataAndWarns(Class<?> type, CapturedOutput log) {
+    void keepsThePropertiesBesideABeanOfSpringDataAndWarns(Class<?> type) {
         with("host=r1")
                 .withBean("own", type.asSubclass(Object.class), new Object[0])
                 .run(context -> {
@@ -149,7 +166,11 @@ final class SameRedisAsSpringDataTest {
                     assertThat(springData(context).nodes()).isEqualTo("localhost:6379");
                 });
 
-        assertThat(log).contains(OTHER_SERVER, "[own]");
+        assertThat(warnings()).contains("Spring Data may use another server", "[own]");
+    }
+
+    private String warnings() {
+        return log.list.stream().map(ILoggingEvent::getFormattedMessage).collect(Collectors.joining("\n"));
     }
 
     private static ApplicationContextRunner with(String settings) {
