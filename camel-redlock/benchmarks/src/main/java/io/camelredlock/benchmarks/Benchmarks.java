@@ -34,6 +34,7 @@ public final class Benchmarks {
             "ManyLeases",
             "ManyWaiters",
             "TakeoverCost",
+            "EventCosts",
             "Namespaces",
             "LeaseQuestions",
             "RouteSteps",

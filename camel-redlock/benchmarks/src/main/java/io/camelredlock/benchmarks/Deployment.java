@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.benchmarks;
+
+import io.camelredlock.testkit.FaultProxy;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+
+/** The servers of one case of {@link EventCosts}, and the event that hits the first master. */
+final class Deployment implements AutoCloseable {
+
+    enum Topology {
+        ONE_SERVER,
+        /** A master and its replica behind an address that follows the master, as in a managed Redis. */
+        ONE_ADDRESS,
+        THREE_NODES,
+        SENTINEL,
+        THREE_SHARDS
+    }
+
+    enum Event {
+        /** All servers have just started. */
+        NEW_SERVER,
+        /** All servers have run for longer than any lease, and have never served a lock. */
+        UNUSED_SERVER,
+        /** The master is killed and starts again at once, without its data. */
+        RESTART,
+        /** The master is killed. Sentinels and clusters notice that after two seconds; an address moves at once. */
+        FAILOVER,
+        /** The master freezes for seven seconds, which is too short for a fail-over. */
+        PAUSE,
+        /** The master evicts every key that has an expiry. */
+        EVICTION,
+        FLUSH;
+
+        boolean canHit(Topology topology) {
+            return this != FAILOVER || topology != Topology.ONE_SERVER;
+        }
+
+        boolean precedesMembers() {
+            return this == NEW_SERVER || this == UNUSED_SERVER;
+        }
+    }
+
+    private static final Duration PAUSE_LENGTH = Duration.ofSeconds(7);
+
+    private final Topology topology;
+    private final Event event;
+    private final RedisNodes nodes;
+    private final RedisNode master;
+    private final FaultProxy movingAddress;
+
+    Deployment(Topology topology, Event event) {
+        this.topology = topology;
+        this.event = event;
+        this.nodes = start(topology, event);
+        this.master = nodes.get(0);
+        this.movingAddress = master.newProxy();
+        if (topology == Topology.ONE_ADDRESS) {
+            nodes.get(1).command("REPLICAOF", master.host(), Integer.toString(master.port()));
+        }
+    }
+
+    private static RedisNodes start(Topology topology, Event event) {
+        RedisNodes.Builder servers = RedisNodes.builder()
+                .failureTimeout(Duration.ofSeconds(event == Event.FAILOVER ? 2 : 15))
+                .arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru");
+        if (event.precedesMembers()) {
+            servers.unknown();
+        }
+        return switch (topology) {
+            case ONE_SERVER -> servers.nodes(1).start();
+            case ONE_ADDRESS -> servers.nodes(2).start();
+            case THREE_NODES -> servers.nodes(3).start();
+            case SENTINEL -> servers.sentinel().start();
+            case THREE_SHARDS -> servers.cluster().start();
+        };
+    }
+
+    /** The value of the option {@code nodes}. */
+    String address() {
+        return topology == Topology.ONE_ADDRESS ? movingAddress.address() : nodes.addresses();
+    }
+
+    void inject() throws InterruptedException {
+        switch (event) {
+            case NEW_SERVER, UNUSED_SERVER -> throw new IllegalStateException(event + " happens at the start");
+            case RESTART -> restart();
+            case FAILOVER -> failOver();
+            case PAUSE -> pause();
+            case EVICTION -> evict();
+            case FLUSH -> master.flush();
+        }
+    }
+
+    private void restart() {
+        master.kill();
+        if (topology == Topology.THREE_SHARDS) {
+            master.restart(); // A node of a cluster needs its configuration file.
+        } else {
+            master.restartEmpty();
+        }
+    }
+
+    private void failOver() {
+        master.kill();
+        if (topology == Topology.ONE_ADDRESS) {
+            nodes.get(1).command("REPLICAOF", "NO", "ONE");
+            movingAddress.moveTo(nodes.get(1));
+        } else if (topology != Topology.THREE_NODES) {
+            nodes.replication().awaitPromotion(master);
+        }
+    }
+
+    private void pause() throws InterruptedException {
+        master.freeze();
+        Thread.sleep(PAUSE_LENGTH.toMillis());
+        master.thaw();
+    }
+
+    private void evict() {
+        if (master.evict() == 0) {
+            throw new IllegalStateException("node " + master + " evicted nothing");
+        }
+    }
+
+    @Override
+    public void close() {
+        movingAddress.close();
+        nodes.close();
+    }
+}
