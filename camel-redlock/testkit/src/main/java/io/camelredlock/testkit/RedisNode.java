@@ -202,8 +202,9 @@ public final class RedisNode {
         long before = Long.parseLong(info("evicted_keys"));
         try (Jedis jedis = jedis()) {
             Map<String, String> settings = new HashMap<>(jedis.configGet("maxmemory-eviction-tenacity"));
+            // Evict everything before the next command. Redis 6.0 has no such setting and always does.
+            settings.keySet().forEach(tenacity -> jedis.configSet(tenacity, "100"));
             settings.putAll(jedis.configGet("maxmemory"));
-            jedis.configSet("maxmemory-eviction-tenacity", "100"); // evict everything before the next command
             jedis.configSet("maxmemory", "1");
             jedis.ping();
             settings.forEach(jedis::configSet);

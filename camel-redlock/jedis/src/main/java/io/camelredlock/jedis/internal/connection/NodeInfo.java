@@ -19,7 +19,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 public record NodeInfo(InfoReply fields, String error, String missing, boolean isCell) {
 
     /** A compatible server that numbers its releases in another way passes. */
-    private static final Pattern BEFORE_6_2 = Pattern.compile("([0-5]\\.\\d{1,4}|6\\.[01])(\\..*)?");
+    private static final Pattern BEFORE_6 = Pattern.compile("[0-5]\\.\\d{1,4}(\\..*)?");
 
     private static final Pattern REPLICA_LAG = Pattern.compile("\\blag=(\\d{1,18})");
 
@@ -116,8 +116,8 @@ public record NodeInfo(InfoReply fields, String error, String missing, boolean i
             return ErrorReply.of("LOADING").reason();
         }
         String version = fields.field("redis_version", "");
-        boolean isTooOld = !version.isEmpty() && BEFORE_6_2.matcher(version).matches();
-        return isTooOld ? "Redis " + version + " is too old: 6.2 or later is needed" : "";
+        boolean isTooOld = BEFORE_6.matcher(version).matches();
+        return isTooOld ? "Redis " + version + " is too old: 6.0 or later is needed" : "";
     }
 
     /** Redis writes zeros where it has no id, and so do providers that hide one. */

@@ -4,6 +4,7 @@ package io.camelredlock.jedis.internal.connection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,17 +36,32 @@ class NodeInfoTest {
         "server_mode:sentinel, redis-sentinel://",
         "redis_mode:sentinel, Sentinel",
         "loading:1, loading",
-        "redis_version:6.0.16, 6.2 or later",
-        "redis_version:5.0.14, 6.2 or later"
+        "redis_version:5.0.14, 6.0 or later"
     })
     void nothingElseMay(String field, String reason) {
         assertThat(inspect(field).refusal()).contains(reason);
     }
 
     @ParameterizedTest
-    @CsvSource({"6.2.0", "6.2.11", "7.0.15", "8.0.1", "255.255.255", "next", "''"})
+    @CsvSource({"6.0.14", "6.2.0", "6.2.11", "7.0.15", "8.0.1", "255.255.255", "next", "''"})
     void theseVersionsMayVote(String version) {
         assertThat(inspect("redis_version:" + version).mayVote()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "repl_backlog_active:1 connected_slaves:0 | true",
+                "repl_backlog_active:1 connected_slaves:1 slave0:state=online,lag=45 | true",
+                "repl_backlog_active:1 connected_slaves:2 slave0:state=online,lag=45 slave1:state=online,lag=1 | false",
+                "repl_backlog_active:1 connected_slaves:1 | false",
+                "repl_backlog_active:1 | false",
+                "repl_backlog_active:0 connected_slaves:0 | false"
+            })
+    void detectsLostAndSilentReplicas(String fields, boolean hasLost) {
+        assertThat(inspect(fields.split(" ")).hasLostReplicas(Duration.ofSeconds(20)))
+                .isEqualTo(hasLost);
     }
 
     @Test

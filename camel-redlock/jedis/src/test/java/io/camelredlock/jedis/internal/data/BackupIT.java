@@ -61,7 +61,7 @@ final class BackupIT {
     }
 
     /** Asks for a dump as {@code redis-cli --rdb} does. */
-    private static void backUp(RedisNode node) throws IOException {
+    static void backUp(RedisNode node) throws IOException {
         try (Socket socket = new Socket(node.host(), node.port())) {
             socket.setSoTimeout((int) Engines.PATIENCE.toMillis());
             socket.getOutputStream().write("SYNC\r\n".getBytes(StandardCharsets.US_ASCII));
