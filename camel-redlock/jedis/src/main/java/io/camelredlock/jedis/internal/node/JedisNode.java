@@ -13,10 +13,8 @@ import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.NodeSettings;
-import io.camelredlock.jedis.internal.script.ProxyRules;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.topology.MasterLocator;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -24,9 +22,6 @@ import java.util.stream.Stream;
 
 /** One node of the engine. It queues commands for its thread, or refuses them while its server cannot vote. */
 public final class JedisNode implements Node {
-
-    /** A reply that is this much later than the read timeout means that the thread is stuck in a write. */
-    private static final long WRITE_GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final NodeSettings settings;
     private final MasterLocator locator;
@@ -63,20 +58,9 @@ public final class JedisNode implements Node {
         ScriptCalls scripts = new ScriptCalls(settings);
         this.peers = new PeerSettings(settings, scripts.fingerprints(), trouble);
         GrantCheck grants = new GrantCheck(trouble, settings.checkPeriodNanos());
-        Patience patience =
-                new Patience(settings.nodeTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(settings.readTimeoutMillis()));
-        this.loop = new NodeLoop(new NodeParts(
-                settings,
-                locator,
-                handshake,
-                queue,
-                callbacks,
-                subscriptions,
-                scripts,
-                peers,
-                trouble,
-                grants,
-                patience));
+        this.loop = new NodeLoop(
+                new NodeParts(settings, handshake, queue, callbacks, subscriptions, scripts, peers, trouble, grants),
+                locator);
         this.thread = new LoopThread(settings.threads(), loop, this::refused);
         this.listening = new LoopThread(settings.threads(), subscriptions, subscriptions::refused);
     }
@@ -102,18 +86,13 @@ public final class JedisNode implements Node {
     @Override
     public Optional<Answer> submit(Call call) {
         keepRunning();
-        long waitingNanos = loop.waitingNanos();
-        boolean isOverdue = waitingNanos > settings.nodeTimeoutNanos();
-        String unfit = settings.jedis().proxy() ? ProxyRules.refusal(call.command()) : "";
-        if (!unfit.isEmpty()) {
-            return Optional.of(Answer.ineligible(unfit));
+        if (settings.jedis().proxy() && call.command().resources().size() > 1) {
+            return Optional.of(Answer.ineligible("behind a proxy a lease can have one resource only"));
         }
-        if (isOverdue) {
-            hangUpIfWriting(waitingNanos);
-        }
-        if (isOverdue && call.command().verb() == Verb.ACQUIRE) {
+        long silentNanos = loop.silentNanos();
+        if (silentNanos > settings.nodeTimeoutNanos() && call.command().verb() == Verb.ACQUIRE) {
             return Optional.of(
-                    Answer.failed("stalled: no answer for " + TimeUnit.NANOSECONDS.toMillis(waitingNanos) + " ms"));
+                    Answer.failed("stalled: no answer for " + TimeUnit.NANOSECONDS.toMillis(silentNanos) + " ms"));
         }
         return shared.submit(call, queue);
     }
@@ -188,13 +167,6 @@ public final class JedisNode implements Node {
         String reason = "its thread cannot be started: " + cause;
         queue.become(NodeState.disconnected(reason));
         trouble.failing(reason, settings.ticker().nanosNotAhead());
-    }
-
-    private void hangUpIfWriting(long waitingNanos) {
-        long longest = TimeUnit.MILLISECONDS.toNanos(settings.readTimeoutMillis()) + WRITE_GRACE_NANOS;
-        if (waitingNanos > longest) {
-            loop.hangUp();
-        }
     }
 
     private boolean isOver(LoopThread ending) {

@@ -7,9 +7,12 @@ import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.Backoff;
 import io.camelredlock.jedis.internal.connection.Cause;
 import io.camelredlock.jedis.internal.connection.Sleeper;
+import io.camelredlock.jedis.internal.script.NodeSettings;
+import io.camelredlock.jedis.internal.topology.MasterLocator;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,13 +24,21 @@ final class NodeLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
 
     private final NodeParts parts;
+    private final MasterLocator locator;
+    private final ReplyTimer timer;
     private final CallQueue queue;
     private final Backoff backoff = new Backoff(new SplittableRandom());
     private volatile @Nullable NodeSession session;
     private volatile boolean hasNewMaster;
 
-    NodeLoop(NodeParts parts) {
+    NodeLoop(NodeParts parts, MasterLocator locator) {
+        NodeSettings settings = parts.settings();
         this.parts = parts;
+        this.locator = locator;
+        this.timer = new ReplyTimer(
+                settings.ticker(),
+                settings.nodeTimeoutNanos(),
+                TimeUnit.MILLISECONDS.toNanos(settings.readTimeoutMillis()));
         this.queue = parts.queue();
     }
 
@@ -47,10 +58,9 @@ final class NodeLoop implements Runnable {
         answerQueued("closed");
     }
 
-    /** How long the current reply has been outstanding; 0 if none is. Any thread may call this. */
-    long waitingNanos() {
-        NodeSession current = session;
-        return current == null ? 0 : current.waitingNanos();
+    /** How long the server has kept the node waiting for a reply. Any thread may call this. */
+    long silentNanos() {
+        return timer.silentNanos();
     }
 
     /** Ends the current connection at once. Any thread may call this. */
@@ -76,17 +86,18 @@ final class NodeLoop implements Runnable {
         hasNewMaster = false;
         NodeSession current = null;
         try {
-            current = new NodeSession(parts, parts.locator().bind());
+            current = new NodeSession(parts, locator, timer);
             session = current;
             current.serve();
             ended(current);
         } catch (JedisException failure) {
             if (failure.getCause() instanceof SocketTimeoutException) {
-                parts.patience().replaced();
+                timer.replaced();
             }
             disconnected(current == null ? Cause.of(failure) : current.explain(failure));
         } finally {
             hangUp();
+            timer.disconnected();
         }
         if (isProven()) {
             backoff.reset();
@@ -103,11 +114,9 @@ final class NodeLoop implements Runnable {
         } else {
             queue.become(NodeState.STARTING); // No call was lost, so the queued ones wait for the next connection.
         }
-        if (parts.patience().isOver()) {
-            parts.patience().replaced();
-            LOG.info(
-                    "Node {} answered too late several times in a row, reconnecting",
-                    parts.locator().name());
+        if (timer.isTooSlow()) {
+            timer.replaced();
+            LOG.info("Node {} answered too late several times in a row, reconnecting", locator.name());
         }
     }
 
@@ -115,8 +124,7 @@ final class NodeLoop implements Runnable {
         String cause = String.valueOf(unexpected);
         queue.become(NodeState.disconnected(cause));
         if (parts.trouble().isNews("unexpected " + cause, parts.now())) {
-            LOG.error(
-                    "Unexpected error on node {}, reconnecting", parts.locator().name(), unexpected);
+            LOG.error("Unexpected error on node {}, reconnecting", locator.name(), unexpected);
         }
         disconnected(cause);
         pause();

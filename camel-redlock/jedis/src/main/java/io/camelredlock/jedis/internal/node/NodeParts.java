@@ -5,13 +5,11 @@ import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
-import io.camelredlock.jedis.internal.topology.MasterLocator;
 
 /**
  * The collaborators of one node that outlive its connections.
  *
  * @param settings the node's settings
- * @param locator finds the master
  * @param handshake opens connections
  * @param queue holds the submitted calls
  * @param callbacks passes answers to the engine
@@ -20,11 +18,9 @@ import io.camelredlock.jedis.internal.topology.MasterLocator;
  * @param peers compares settings with other clients
  * @param trouble logs problems for operators
  * @param grants tracks whether the server grants locks
- * @param patience decides when to replace a slow connection
  */
 record NodeParts(
         NodeSettings settings,
-        MasterLocator locator,
         Handshake handshake,
         CallQueue queue,
         Callbacks callbacks,
@@ -32,8 +28,7 @@ record NodeParts(
         ScriptCalls scripts,
         PeerSettings peers,
         TroubleLog trouble,
-        GrantCheck grants,
-        Patience patience) {
+        GrantCheck grants) {
 
     long now() {
         return settings.ticker().nanosNotAhead();

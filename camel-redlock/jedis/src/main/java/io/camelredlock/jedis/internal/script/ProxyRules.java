@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 
@@ -25,11 +24,6 @@ public final class ProxyRules {
         if (engine.notifications()) {
             throw refused("notifications", true, "false", "proxies carry none");
         }
-    }
-
-    /** Why a proxy cannot run the command, or empty. */
-    public static String refusal(Command command) {
-        return command.resources().size() <= 1 ? "" : "behind a proxy a lease can have one resource only";
     }
 
     private static IllegalArgumentException refused(String option, Object value, String right, String reason) {
