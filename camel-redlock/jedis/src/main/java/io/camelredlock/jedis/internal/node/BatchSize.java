@@ -2,7 +2,7 @@
 package io.camelredlock.jedis.internal.node;
 
 /**
- * Limits the number of commands in one write. The last command of a batch waits for the others, and the longer it waits, the less its
+ * Limits the number of commands in one write, and of writes in flight. The last command of a batch waits for the others, and the longer it waits, the less its
  * answer reveals about the node's clock. The limit grows while the node executes a batch in a small part of the allowed time. The
  * round trip does not count, because smaller batches do not shorten it. Confined to the node's thread.
  */
@@ -14,6 +14,11 @@ public final class BatchSize {
 
     /** Several times the real cost. A batch that takes longer has waited for a core, and a smaller one would wait as long. */
     private static final long COMMAND_NANOS = 50_000;
+
+    /** One write per this much of the round trip keeps a slow link busy, and still lets the commands of a busy node share calls. */
+    private static final long WRITE_NANOS = 250_000;
+
+    private static final int MOST_IN_FLIGHT = 64;
 
     private final long longestNanos;
     private final int floor;
@@ -35,9 +40,13 @@ public final class BatchSize {
         return Math.min(LARGEST, 8 * size);
     }
 
+    /** How many writes may await their replies. With two, the server runs one while the client prepares the next. */
+    int mostInFlight() {
+        return quickestNanos == Long.MAX_VALUE ? 2 : (int) Math.min(MOST_IN_FLIGHT, 2 + quickestNanos / WRITE_NANOS);
+    }
+
     /** Records a finished batch. */
     public void answered(int commands, long tookNanos) {
-
         quickestNanos = Math.min(quickestNanos, tookNanos);
         long work = tookNanos - quickestNanos;
         long allowed = Math.max(longestNanos / 4 - quickestNanos, longestNanos / 8);

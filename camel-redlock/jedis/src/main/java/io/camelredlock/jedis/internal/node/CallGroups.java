@@ -21,7 +21,9 @@ final class CallGroups {
 
     /** Each item joins the first group that it can share and that follows all earlier commands for its resources. */
     static <T> List<List<T>> of(List<T> items, Function<T, Call> callOf, BiPredicate<Call, Call> canShare) {
-
+        if (items.size() == 1) {
+            return List.of(items);
+        }
         List<List<T>> groups = new ArrayList<>();
         Map<Resource, Integer> lastGroups = new HashMap<>(2 * items.size());
         for (T item : items) {

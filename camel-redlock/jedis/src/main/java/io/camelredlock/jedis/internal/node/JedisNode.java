@@ -51,7 +51,7 @@ public final class JedisNode implements Node {
         this.shared = shared;
         this.keys = settings.keys();
         this.queue = queue;
-        this.callbacks = new Callbacks(this);
+        this.callbacks = new Callbacks(name());
         Handshake handshake = new Handshake(settings.jedis(), credentials);
         this.subscriptions = new Subscriptions(name(), handshake, callbacks, settings, queue);
         this.trouble = new TroubleLog("Node " + name(), "gives no vote", "votes again");
@@ -77,7 +77,7 @@ public final class JedisNode implements Node {
 
     @Override
     public void start(NodeListener listener) {
-        callbacks.listen(listener);
+        callbacks.listen(this, listener);
         locator.onChange(loop::masterChanged);
         isStarted = true;
         keepRunning();

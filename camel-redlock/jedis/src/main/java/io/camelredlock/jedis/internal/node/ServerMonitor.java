@@ -2,7 +2,6 @@
 package io.camelredlock.jedis.internal.node;
 
 import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.Cause;
@@ -10,7 +9,6 @@ import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.topology.MasterLocator.Binding;
-import java.util.List;
 import java.util.Optional;
 
 /** Checks the server behind one connection, and decides whether it may vote. Confined to the node's thread. */
@@ -22,6 +20,7 @@ final class ServerMonitor {
     private final ReplyTimer timer;
     private final BatchSize batchSize;
     private final DataCheck data;
+    private final Pipeline pipeline;
     private String runId = "";
     private boolean isVoting;
     private boolean isSuspect;
@@ -36,6 +35,7 @@ final class ServerMonitor {
         this.timer = timer;
         this.batchSize = batchSize;
         this.data = new DataCheck(parts.settings());
+        this.pipeline = new Pipeline(connection, parts.scripts(), data, parts.callbacks());
         this.authenticatedNanos = parts.now();
         data.follow(binding);
     }
@@ -52,8 +52,8 @@ final class ServerMonitor {
         admit(identify(found));
     }
 
-    Batch newBatch(List<Call> calls) {
-        return new Batch(calls, parts.scripts(), data, parts.callbacks());
+    Pipeline pipeline() {
+        return pipeline;
     }
 
     boolean isVoting() {
@@ -155,7 +155,7 @@ final class ServerMonitor {
     }
 
     private void deliverPendingReleases() {
-        parts.queue().owed().deliver(checkedNanos, calls -> newBatch(calls).run(connection));
+        parts.queue().owed().deliver(checkedNanos, pipeline::run);
     }
 
     private void announce() {

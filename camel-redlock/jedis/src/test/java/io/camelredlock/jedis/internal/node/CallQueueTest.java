@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Outcome;
-import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.jedis.JedisNodes;
-import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.internal.connection.ServerIdentities;
 import io.camelredlock.jedis.internal.connection.Sleeper;
@@ -41,12 +38,7 @@ class CallQueueTest {
     @Test
     void onlyABatchOfNothingButRenewalsExceedsTheUsualSize() {
         BatchSize size = new BatchSize(LONG);
-        Callbacks callbacks = new Callbacks(JedisNodes.create(
-                        JedisOptions.builder().nodes("a:1").build(),
-                        RedlockOptions.defaults(),
-                        neverStarted -> {},
-                        Conversation.TICKER)
-                .get(0));
+        Callbacks callbacks = new Callbacks("a:1");
         offerRenewals(size.forRenewals() + size.get() + 1);
         queue.offer(acquire);
         offerRenewals(size.forRenewals());

@@ -44,18 +44,17 @@ class NodeWarningsIT {
     }
 
     @Test
-    void anEvictionPolicyIsLoggedOnce(RedisNodes nodes) {
+    void anEvictionPolicyAloneCausesNoWarning(RedisNodes nodes) {
         try (CapturedLog log = new CapturedLog();
                 Conversation conversation = conversation(nodes)) {
             conversation.awaitOk();
             nodes.get(0).command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
             nodes.get(0).command("CONFIG", "SET", "maxmemory", "100mb");
 
-            await().atMost(PATIENCE).until(() -> count(log, "allkeys-lru") > 0);
             int looked = conversation.observed().size();
             await().atMost(PATIENCE).until(() -> conversation.observed().size() >= looked + 2);
 
-            assertThat(count(log, "allkeys-lru")).isEqualTo(1);
+            assertThat(count(log, "allkeys-lru")).isZero();
             nodes.get(0).command("CONFIG", "SET", "maxmemory-policy", "noeviction");
             nodes.get(0).command("CONFIG", "SET", "maxmemory", "0");
         }

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.node;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Call;
+import io.camelredlock.core.Command;
+import io.camelredlock.core.Evidence;
+import io.camelredlock.core.Outcome;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Token;
+import io.camelredlock.core.Verb;
+import io.camelredlock.jedis.internal.connection.ErrorReply;
+import io.camelredlock.jedis.internal.connection.ErrorReply.Concern;
+import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.connection.NodeInfo;
+import io.camelredlock.jedis.internal.data.DataCheck;
+import io.camelredlock.jedis.internal.script.ScriptCalls;
+import io.camelredlock.jedis.internal.script.ScriptReply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * The calls that are in flight on one connection. Each write is a batch whose commands share script calls, and several writes may
+ * await their replies. Used by one thread at a time.
+ *
+ * <p>An answer that carries evidence waits for the INFO that follows the scripts of its write (S-T2). Only INFO shows that the node was
+ * a replica for a moment and got other data: the connection survives that, and neither ROLE nor CLIENT TRACKING reveals it.
+ *
+ * <p>The server may reject a script call without running it: it has forgotten the script, or one key is outside the user's ACL. The
+ * pipeline then takes no new calls until it has read all replies and sent the rejected commands again.
+ */
+public final class Pipeline {
+
+    /** An error reply and the command that caused it. */
+    record Refusal(Command command, ErrorReply error) {}
+
+    /**
+     * What the replies to one write have shown.
+     *
+     * @param refusal the error reply with the widest consequences, if there was one
+     */
+    record Result(int commands, long tookNanos, @Nullable Refusal refusal, boolean hasGranted) {}
+
+    /** What one write sent: a script call for each group. */
+    private record Write(List<Entry> entries, List<List<Entry>> groups, boolean hasInfo, boolean byHash) {}
+
+    private final NodeConnection connection;
+    private final ScriptCalls scripts;
+    private final DataCheck data;
+    private final Callbacks callbacks;
+    private final Deque<Write> writes = new ArrayDeque<>();
+    private final List<Entry> sinceRejection = new ArrayList<>();
+    private final Set<Resource> postponed = new HashSet<>();
+    private boolean sharesCalls = true;
+    private boolean sendsHashes = true;
+    private @Nullable Refusal refusal;
+
+    public Pipeline(NodeConnection connection, ScriptCalls scripts, DataCheck data, Callbacks callbacks) {
+        this.connection = connection;
+        this.scripts = scripts;
+        this.data = data;
+        this.callbacks = callbacks;
+    }
+
+    /** Writes calls that have begun, and answers them all. */
+    public void run(List<Call> calls) {
+        write(calls);
+        while (inFlight() > 0 || repeat()) {
+            read();
+        }
+    }
+
+    /** Writes calls that have begun. */
+    void write(List<Call> calls) {
+        send(calls.stream().map(Entry::new).toList());
+    }
+
+    /** The number of writes that await their replies. */
+    int inFlight() {
+        return writes.size();
+    }
+
+    /** Whether rejected commands have to go first. */
+    boolean isRepeating() {
+        return !sharesCalls || !sendsHashes;
+    }
+
+    /** The calls that have begun and have no answer. */
+    List<Call> unanswered() {
+        return Stream.concat(sinceRejection.stream(), writes.stream().flatMap(write -> write.entries().stream()))
+                .filter(entry -> entry.answer == null)
+                .map(entry -> entry.call)
+                .toList();
+    }
+
+    /** Reads the replies to the oldest write, and answers its calls. */
+    Result read() {
+        Write write = writes.getFirst();
+        List<Entry> awaitingEvidence = new ArrayList<>();
+        refusal = null;
+        for (List<Entry> group : write.groups()) {
+            Object reply = connection.read();
+            if (reply instanceof JedisDataException error) {
+                rejected(group, error, write.byHash());
+            } else {
+                replied(group, reply, awaitingEvidence);
+            }
+        }
+        if (write.hasInfo()) {
+            answerWithEvidence(write.entries().get(0).command(), awaitingEvidence);
+        }
+        writes.removeFirst();
+        if (isRepeating()) {
+            sinceRejection.addAll(write.entries());
+        }
+        boolean hasGranted = write.entries().stream()
+                .anyMatch(entry -> entry.answer != null && entry.answer.outcome() == Outcome.GRANTED);
+        return new Result(write.entries().size(), data.now() - write.entries().get(0).sentNanos, refusal, hasGranted);
+    }
+
+    /** Sends the rejected commands again in their order, once nothing is in flight. Returns whether it has written. */
+    boolean repeat() {
+        if (!writes.isEmpty() || !isRepeating()) {
+            return false;
+        }
+        List<Entry> again = new ArrayList<>();
+        for (int i = 0; i < sinceRejection.size(); i++) {
+            Entry entry = sinceRejection.get(i);
+            if (entry.answer == null && isOvertaken(i)) {
+                settle(
+                        entry,
+                        Answer.failed("not repeated, because the node has executed a later command of this token"));
+            } else if (entry.answer == null) {
+                again.add(entry);
+            }
+        }
+        sinceRejection.clear();
+        postponed.clear();
+        if (again.isEmpty()) {
+            sharesCalls = true;
+            sendsHashes = true;
+            return false;
+        }
+        send(again);
+        return true;
+    }
+
+    private void send(List<Entry> entries) {
+        List<List<Entry>> groups = CallGroups.of(
+                entries, entry -> entry.call, (one, other) -> sharesCalls && scripts.canShare(one, other));
+        boolean hasInfo = groups.stream()
+                .anyMatch(group -> scripts.isEvidence(group.get(0).command().verb()));
+        writes.addLast(new Write(entries, groups, hasInfo, sendsHashes)); // First, because sending may fail.
+        for (List<Entry> group : groups) {
+            group.get(0).sentNanos = data.now(); // Before each call, because a full buffer flushes itself.
+            connection.sendCommand(
+                    scripts.call(group.stream().map(entry -> entry.call).toList(), sendsHashes));
+        }
+        if (hasInfo) {
+            data.askBehind(connection);
+        }
+        connection.flush();
+    }
+
+    private void rejected(List<Entry> group, JedisDataException error, boolean byHash) {
+        if (byHash && String.valueOf(error.getMessage()).startsWith("NOSCRIPT")) {
+            sendsHashes = false;
+            group.forEach(this::postpone);
+        } else if (group.size() > 1) {
+            sharesCalls = false;
+            group.forEach(this::postpone);
+        } else {
+            failed(group.get(0), error);
+        }
+    }
+
+    private void failed(Entry entry, JedisDataException error) {
+        Command command = entry.command();
+        ErrorReply met = ErrorReply.of(error).met(command.verb());
+        ErrorReply named = met.concerns() == Concern.CALL ? met.among(scripts.keysOf(command)) : met;
+        note(command, named);
+        settle(entry, named.answer());
+    }
+
+    private void replied(List<Entry> group, @Nullable Object reply, List<Entry> awaitingEvidence) {
+        long receivedNanos = data.now();
+        Verb verb = group.get(0).command().verb();
+        List<ScriptReply> replies = scripts.replies(verb, group.size(), reply);
+        for (int i = 0; i < group.size(); i++) {
+            Entry entry = group.get(i);
+            entry.reply = replies.get(i);
+            entry.sentNanos = group.get(0).sentNanos;
+            entry.receivedNanos = receivedNanos;
+            if (entry.reply.isError()) {
+                failed(entry, connection.explain(new JedisDataException(entry.reply.rest())));
+            } else if (entry.reply.isRefusal()
+                    && !Collections.disjoint(postponed, entry.command().resources())) {
+                postpone(entry); // It ran ahead of an earlier command for its lock, which may be why it was refused.
+            } else if (scripts.isEvidence(verb)) {
+                awaitingEvidence.add(entry);
+            } else {
+                answer(entry, data.mandateOnly());
+            }
+        }
+    }
+
+    private void answerWithEvidence(Command first, List<Entry> entries) {
+        NodeInfo info = data.readBehind(connection);
+        if (!info.mayVote()) {
+            note(first, ErrorReply.ofRole(info.refusal()));
+        }
+        ScriptReply previous = null;
+        Evidence evidence = Evidence.NONE;
+        for (Entry entry : entries) {
+            if (entry.reply != previous) { // Most commands of a call have the very same reply.
+                previous = entry.reply;
+                evidence = data.evidence(entry.reply, entry.sentNanos, entry.receivedNanos);
+            }
+            answer(entry, evidence);
+        }
+    }
+
+    private void answer(Entry entry, Evidence evidence) {
+        Answer answer = scripts.answer(entry.command(), entry.reply);
+        if (answer.outcome() == Outcome.INELIGIBLE) {
+            note(entry.command(), ErrorReply.ofScript(answer));
+        }
+        settle(entry, answer.withEvidence(evidence));
+    }
+
+    private void postpone(Entry entry) {
+        postponed.addAll(entry.command().resources());
+    }
+
+    /** A grant after its own release would leave a key that nobody removes. */
+    private boolean isOvertaken(int index) {
+        List<Token> tokens = sinceRejection.get(index).command().tokens();
+        return sinceRejection.subList(index + 1, sinceRejection.size()).stream()
+                .anyMatch(later -> later.answer != null
+                        && !Collections.disjoint(tokens, later.command().tokens()));
+    }
+
+    private void settle(Entry entry, Answer answer) {
+        entry.answer = answer;
+        callbacks.answer(entry.call, answer);
+    }
+
+    private void note(Command command, ErrorReply error) {
+        if (refusal == null || refusal.error().concerns().compareTo(error.concerns()) < 0) {
+            refusal = new Refusal(command, error);
+        }
+    }
+
+    /** A call and its progress. */
+    private static final class Entry {
+
+        private final Call call;
+        private ScriptReply reply = ScriptReply.NONE;
+        private long sentNanos;
+        private long receivedNanos;
+        private @Nullable Answer answer;
+
+        Entry(Call call) {
+            this.call = call;
+        }
+
+        Command command() {
+            return call.command();
+        }
+    }
+}
