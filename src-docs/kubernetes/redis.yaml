@@ -19,8 +19,6 @@ spec:
   serviceName: redis
   replicas: 3
   podManagementPolicy: Parallel
-  # Longer than maxTtl: the next pod restarts only when locks no longer depend on what this one lost.
-  minReadySeconds: 30
   selector:
     matchLabels:
       app: redis
@@ -44,6 +42,8 @@ spec:
           ports:
             - containerPort: 6379
           readinessProbe:
+            # The next pod restarts only when members have found this one and locks no longer depend on what it lost.
+            initialDelaySeconds: 90
             exec:
               command: ["redis-cli", "ping"]
 ---

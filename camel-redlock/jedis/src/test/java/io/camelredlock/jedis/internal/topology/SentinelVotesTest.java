@@ -4,17 +4,23 @@ package io.camelredlock.jedis.internal.topology;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.topology.SentinelView.Peer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which Sentinels count (S-M5, S-M6). Times are in seconds. The member lists names, while Sentinels announce IP addresses. */
 class SentinelVotesTest {
 
-    private static final Duration LONGEST_HOLD = Duration.ofSeconds(20);
+    private static final Duration LONGEST_HOLD = RedlockOptions.defaults().longestHold();
     private static final Master FIRST = new Master(address("first"), "0");
     private static final Master PROMOTED = new Master(address("promoted"), "1");
 
@@ -195,6 +201,34 @@ class SentinelVotesTest {
         c.answer(alive("a"), alive("b"));
 
         assertThat(votes.reports()).map(WitnessReport::master).containsExactly(FIRST, b.master, c.master);
+    }
+
+    @Test
+    void keepsMajorityWhilePodsRestartByTheRuleOfTheManual() throws IOException {
+        Matcher rule = Pattern.compile("Restart Sentinels one at a time, (\\d+) s apart")
+                .matcher(Files.readString(Path.of("../../src-docs/redis.md")));
+        assertThat(rule.find()).isTrue();
+
+        assertThat(secondsWithoutMajority(Integer.parseInt(rule.group(1)))).isZero();
+        assertThat(secondsWithoutMajority(25)).as("a rule that ignores DNS").isPositive();
+    }
+
+    /** The member finds each new pod only after the DNS record and the JVM's cache have expired, and a connect has timed out. */
+    private int secondsWithoutMajority(int pause) {
+        List<Sentinel> pods = List.of(a, b, c);
+        pods.forEach(Sentinel::answer);
+        MajorityMaster majority = new MajorityMaster(RedlockOptions.defaults().maxTtl());
+        int lost = 0;
+        for (int second = 0; second < 3 * pause; second++) {
+            now++;
+            if (second % pause == 0) {
+                pods.get(second / pause).started = now;
+            }
+            pods.stream().filter(pod -> now - pod.started > 30 + 30 + 2).forEach(Sentinel::answer);
+            majority.count(votes.reports(), SECONDS.toNanos(now));
+            lost += majority.term().orElseThrow().isValid(SECONDS.toNanos(now)) ? 0 : 1;
+        }
+        return lost;
     }
 
     private List<String> counted() {
