@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptionsBuilder;
@@ -48,6 +49,7 @@ class SentinelIT {
                 .add("leader cut off with the old master", groups(1, this::leaderCutOff))
                 .add("frozen Sentinels", groups(1, this::frozenSentinels))
                 .add("from a 0.1.0 member by address", groups(1, this::fromAddress))
+                .add("REMOVE and MONITOR after a fail-over", groups(1, this::monitoredAnew))
                 .add("three groups", groups(3, this::threeGroups));
         for (MasterFault fault : MasterFault.values()) {
             scenarios.add("master " + fault, groups(1, (nodes, members) -> failOver(fault, nodes, members)));
@@ -170,6 +172,19 @@ class SentinelIT {
         members.awaitTermAfter(second);
     }
 
+    private void monitoredAnew(RedisNodes nodes, Members members) {
+        RedisNode promoted = MasterFault.KILLED.inject(nodes.replication(), 0);
+        long first = members.compete(2, on(nodes.addresses()));
+        List<RedisNode> sentinels = nodes.replication().witnesses();
+
+        sentinels.forEach(sentinel -> sentinel.command("SENTINEL", "REMOVE", "mymaster"));
+        sentinels.forEach(sentinel ->
+                sentinel.command("SENTINEL", "MONITOR", "mymaster", promoted.host(), "" + promoted.port(), "2"));
+
+        members.assertLasts(members.awaitTermAfter(first), TTL.dividedBy(2));
+        assertThat(promoted.get("redlock-node:epoch")).contains("0");
+    }
+
     private void threeGroups(RedisNodes nodes, Members members) {
         long term = members.compete(3, on(nodes.addresses()));
         members.assertLasts(term, TTL);
@@ -190,8 +205,9 @@ class SentinelIT {
                 new OwnershipLog(), "nodes=" + address + " ttl=4000 " + EarlierRelease.LOGIN)) {
             assertThat(released.ask("acquire")).isEqualTo("true");
             // The old member comes first, as in a rolling update, so that the node stores its fingerprint.
-            both = members.connect(on(nodes.addresses()).previousNodes(address));
-            after = members.connect(on(nodes.addresses()));
+            RedlockOptionsBuilder asReleased = options().driftFactor(0.05);
+            both = members.connect(on(nodes.addresses()).previousNodes(address), asReleased);
+            after = members.connect(on(nodes.addresses()), asReleased);
             assertThat(awaitVotes(both).tryAcquire("orders")).isEmpty();
             assertThat(released.ask("release")).isEqualTo("RELEASED");
 
