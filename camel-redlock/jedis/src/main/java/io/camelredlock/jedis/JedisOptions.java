@@ -27,7 +27,8 @@ import redis.clients.jedis.RedisCredentialsProvider;
  * @param clientName the name of the connections in {@code CLIENT LIST}; empty for none
  * @param sslSocketFactory creates the TLS sockets; by default the JVM's
  * @param sslParameters the TLS parameters; by default the certificate must match the host name
- * @param hostnameVerifier replaces the default check that the certificate matches the host name
+ * @param hostnameVerifier replaces the default check that the certificate matches the host name. For a server that Sentinels or
+ *     cluster nodes announce, either check tries the announced host and then the hosts of its entry in {@code nodes}
  * @param protocol the version of the Redis protocol. Default {@link WireProtocol#RESP2}
  * @param connectTimeout the time limit for each step of connecting: TCP, TLS and authentication. Default 2 s
  * @param proxy whether the addresses belong to proxies such as twemproxy. The engine cannot see the servers behind a proxy, so

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JedisOptionsTest {
 
     @Test
-    void addressesMayBeWrittenInAllTheseWays() {
+    void acceptsEachAddressFormat() {
         JedisOptions options = JedisOptions.builder()
                 .nodes("One:6379, redis://two:6380/", "rediss://three:6381,[::1]:6382")
                 .build();
@@ -67,7 +67,7 @@ class JedisOptionsTest {
                 "a:1,redis-cluster://b|alone",
                 "redis-cluster://|blank"
             })
-    void anythingElseIsRefusedByNameOfTheOption(String nodes, String rule) {
+    void refusesInvalidAddressesAndNamesTheOption(String nodes, String rule) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> JedisOptions.builder().nodes(nodes).build())
                 .withMessageContaining("nodes")
@@ -96,7 +96,7 @@ class JedisOptionsTest {
     }
 
     @Test
-    void aUriWithoutAPortMeansTheOneOfRedis() {
+    void defaultsToPort6379() {
         JedisOptions options = JedisOptions.builder()
                 .nodes(" redis://one , rediss://two/,redis://[::1]")
                 .build();
@@ -105,7 +105,7 @@ class JedisOptionsTest {
     }
 
     @Test
-    void noAddressAtAllIsRefused() {
+    void refusesEmptyNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> JedisOptions.builder().build())
                 .withMessageContaining("nodes is empty");
@@ -157,7 +157,7 @@ class JedisOptionsTest {
     }
 
     @Test
-    void theClusterIsNamedAfterItsAddressesInAnyOrder() {
+    void derivesTheClusterIdFromAddressesInAnyOrder() {
         String id = JedisOptions.builder().nodes("a:1", "b:2").build().clusterId();
 
         assertThat(id).matches("[0-9a-f]{16}");
@@ -177,7 +177,7 @@ class JedisOptionsTest {
     }
 
     @Test
-    void whileTheListChangesEachNodeIsThereOnce() {
+    void createsOneNodeForAnAddressInBothLists() {
         JedisOptions options = JedisOptions.builder()
                 .nodes("a:1,b:1,d:1")
                 .previousNodes("a:1,b:1,c:1")
@@ -191,7 +191,7 @@ class JedisOptionsTest {
     }
 
     @Test
-    void aClusterWithANameOfItsOwnKeepsItWhileTheListChanges() {
+    void keepsAnExplicitClusterIdWhileTheListChanges() {
         JedisOptions options =
                 one().previousNodes("other:6379").clusterId("mine").build();
 
@@ -199,7 +199,7 @@ class JedisOptionsTest {
     }
 
     @Test
-    void aListThatDoesNotChangeIsRefusedAsPrevious() {
+    void refusesPreviousNodesEqualToNodes() {
         assertRefused(one().previousNodes("redis://host:6379"), "previousNodes is the same list");
         assertRefused(one().previousNodes("rediss://host:6379,b:1"), "use TLS in both or in neither");
         assertRefused(one().previousNodes("a:1,a:1"), "previousNodes contains a:1 twice");

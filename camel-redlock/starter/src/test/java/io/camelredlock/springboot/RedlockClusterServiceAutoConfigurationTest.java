@@ -30,7 +30,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
     }
 
     @Test
-    void nodesMakeAServiceWhetherInOneValueOrInAList() {
+    void createsAServiceFromOneValueOrAList() {
         application
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379,r2:6379")
                 .run(context -> assertThat(
@@ -44,7 +44,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
     }
 
     @Test
-    void aDisabledServiceIsNotMade() {
+    void createsNoServiceWhenDisabled() {
         application
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379", "camel.cluster.redlock.enabled=false")
                 .run(context -> assertThat(context).doesNotHaveBean(RedlockClusterService.class));
@@ -85,7 +85,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"#tls", "#bean:tls", "tls"})
-    void theTlsSettingsAreABeanThatIsNamed(String reference) {
+    void looksUpTlsSettingsByBeanName(String reference) {
         SSLContextParameters tls = new SSLContextParameters();
         application
                 .withBean("tls", SSLContextParameters.class, () -> tls)
@@ -97,7 +97,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
 
     @ParameterizedTest
     @CsvSource({"details-only, Strict, resp-3", "DETAILS_ONLY, STRICT, RESP3", "detailsonly, strict, Resp3"})
-    void wordsMayBeSpelledAsSpringBootAllows(String healthCheckMode, String takeover, String protocol) {
+    void acceptsRelaxedEnumSpellings(String healthCheckMode, String takeover, String protocol) {
         application
                 .withPropertyValues(
                         PREFIX + "nodes=r1:6379",

@@ -43,7 +43,7 @@ final class RedlockComponentAutoConfigurationTest {
     }
 
     @Test
-    void beansAreNamed() throws IOException {
+    void looksUpBeansByName() throws IOException {
         reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes("127.0.0.1:" + reserved.getLocalPort());

@@ -100,7 +100,7 @@ final class SpringDataRedisTest {
     }
 
     @Test
-    void anAddressHoldsEverything() {
+    void readsServerLoginAndDatabaseFromAUrl() {
         application
                 .withPropertyValues(ASKED_FOR, "spring.data.redis.url=rediss://app:se%3Acret@r1:7000/3")
                 .run(context -> assertThat(context.getBean(RedlockClusterService.class))
@@ -120,7 +120,7 @@ final class SpringDataRedisTest {
                 "r1:7000",
                 "//r1:7000"
             })
-    void aWrongAddressIsRefusedWithoutItsPassword(String url) {
+    void refusesAnInvalidUrlWithoutShowingItsPassword(String url) {
         application
                 .withPropertyValues(ASKED_FOR, "spring.data.redis.url=" + url)
                 .run(context -> assertThat(context)
@@ -149,7 +149,7 @@ final class SpringDataRedisTest {
     }
 
     @Test
-    void nodesOfItsOwnComeFirst() {
+    void prefersTheServicesOwnNodes() {
         application
                 .withPropertyValues(ASKED_FOR, "spring.data.redis.host=cache", "camel.cluster.redlock.nodes=r1:6379")
                 .run(context -> assertThat(context.getBean(RedlockClusterService.class))

@@ -70,7 +70,7 @@ final class SpringOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {SERVICE, COMPONENT})
-    void readsWhatPeopleType(String prefix) {
+    void acceptsCommonValueFormats(String prefix) {
         List<List<String>> rows = List.of(
                 List.of("ttl", "5 s", "5000"),
                 List.of("timeout", "1h30m", "5400000"),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.upgrade;
 
-import static io.camelredlock.jedis.upgrade.VersionedMember.patiently;
+import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.jedis.internal.topology.Scenarios;
@@ -67,7 +67,7 @@ final class Deployment implements AutoCloseable {
     /** Lets both members compete for the lock until it has changed hands this often. */
     void takeTurns(VersionedMember one, VersionedMember other, int changes) {
         long before = log.changesOfOwner(PortableMember.LOCK);
-        patiently().until(() -> {
+        eventually().until(() -> {
             one.send("cycle " + changes);
             other.send("cycle " + changes);
             assertThat(List.of(one.answer(), other.answer())).containsOnly(String.valueOf(changes));
@@ -81,7 +81,7 @@ final class Deployment implements AutoCloseable {
         node.restartEmpty();
         assertThat(node.keys()).isEmpty();
         release.runAclLine(1, node);
-        patiently().until(() -> !node.keys().isEmpty());
+        eventually().until(() -> !node.keys().isEmpty());
     }
 
     @Override

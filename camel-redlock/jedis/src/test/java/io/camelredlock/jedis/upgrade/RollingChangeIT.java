@@ -24,11 +24,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The nodes of a running deployment, and its longest ttl, are changed by restarting its members one by one, twice (S-N3). */
-@SuppressWarnings("FutureReturnValueIgnored") // Some calls run only for their effect.
+@Tag("slow")
 final class RollingChangeIT {
 
     private static final Duration TTL = Duration.ofSeconds(1);

@@ -78,7 +78,7 @@ final class SchemeUpgradeIT {
     }
 
     @Test
-    void aReleaseThatWasLeftOutIsMissed() {
+    void refusesAMemberThatSkippedAScheme() {
         take(1, "one");
 
         assertThat(take(3, "two").outcome()).isEqualTo(Outcome.INELIGIBLE);

@@ -3,7 +3,7 @@ package io.camelredlock.jedis.upgrade;
 
 import static io.camelredlock.jedis.upgrade.Deployment.safe;
 import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_2_0;
-import static io.camelredlock.jedis.upgrade.VersionedMember.patiently;
+import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.jedis.internal.topology.Scenarios;
@@ -53,7 +53,7 @@ final class ShortWaitsBesideReleaseIT {
     private void classicOverlaps(Deployment deployment) {
         Pair pair = new Pair(deployment, "takeover=CLASSIC");
 
-        patiently().until(() -> {
+        eventually().until(() -> {
             pair.loseTheLockOfEach(RedisNode::flush);
             return !deployment.log().violations().isEmpty();
         });
@@ -96,7 +96,7 @@ final class ShortWaitsBesideReleaseIT {
     }
 
     private static void awaitUptimeBeyondAnyWait(RedisNode server) {
-        patiently().until(() -> Long.parseLong(server.info("uptime_in_seconds")) > 7);
+        eventually().until(() -> Long.parseLong(server.info("uptime_in_seconds")) > 7);
     }
 
     private static RedisNodes.Builder server() {

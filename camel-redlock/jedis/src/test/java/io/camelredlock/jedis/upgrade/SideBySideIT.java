@@ -4,7 +4,7 @@ package io.camelredlock.jedis.upgrade;
 import static io.camelredlock.jedis.upgrade.Deployment.safe;
 import static io.camelredlock.jedis.upgrade.PortableMember.LEADERSHIP;
 import static io.camelredlock.jedis.upgrade.PortableMember.LOCK;
-import static io.camelredlock.jedis.upgrade.VersionedMember.patiently;
+import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static io.camelredlock.testkit.RedisNodes.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,7 +80,7 @@ final class SideBySideIT {
         VersionedMember released = deployment.released(CLASSIC);
         VersionedMember current = deployment.current(CLASSIC);
 
-        patiently().until(() -> {
+        eventually().until(() -> {
             released.acquire();
             acquireAfterDataLoss(deployment, current);
             return !deployment.log().violations().isEmpty();

@@ -59,7 +59,7 @@ public final class VersionedMember implements AutoCloseable {
 
     /** Repeats a command until it gives the expected answer. */
     public void await(String command, String expected) {
-        patiently()
+        eventually()
                 .untilAsserted(() ->
                         assertThat(ask(command)).as("%s: %s", name, command).isEqualTo(expected));
     }
@@ -90,7 +90,7 @@ public final class VersionedMember implements AutoCloseable {
     }
 
     void awaitAllVotes() {
-        patiently().untilAsserted(() -> assertThat(ask("conditions")).as(name).matches("\\[ok(, ok)*]"));
+        eventually().untilAsserted(() -> assertThat(ask("conditions")).as(name).matches("\\[ok(, ok)*]"));
     }
 
     void send(String command) {
@@ -98,11 +98,11 @@ public final class VersionedMember implements AutoCloseable {
     }
 
     String answer() {
-        patiently().until(() -> !answers.isEmpty() || !jvm.isAlive());
+        eventually().until(() -> !answers.isEmpty() || !jvm.isAlive());
         return Objects.requireNonNull(answers.poll(), name + " has ended");
     }
 
-    static ConditionFactory patiently() {
+    static ConditionFactory eventually() {
         return Awaitility.await().atMost(TIMEOUT).pollInSameThread().pollInterval(Duration.ofMillis(5));
     }
 

@@ -27,7 +27,7 @@ class BackoffTest {
     }
 
     @Test
-    void afterASuccessTheyAreShortAgain() {
+    void resetShortensThePausesAgain() {
         for (int i = 0; i < 9; i++) {
             backoff.nextNanos();
         }

@@ -33,7 +33,7 @@ class NodeAccessIT extends SingleNodeFixture {
             RedisNodesExtension.of(RedisNodes.builder().nodes(1).password(SECRET));
 
     @Test
-    void thePasswordOpensBothConnections() {
+    void authenticatesBothConnections() {
         Conversation conversation = converse(options().password(SECRET));
         assertThat(conversation.ask(acquire("job", MINE)).outcome()).isEqualTo(Outcome.GRANTED);
 
@@ -43,7 +43,7 @@ class NodeAccessIT extends SingleNodeFixture {
     }
 
     @Test
-    void aWrongPasswordIsAReasonWithoutASecret() {
+    void reportsAWrongPasswordWithoutShowingIt() {
         Conversation wrong = converse(options().password(WRONG_SECRET));
 
         assertThat(wrong.ask(acquire("job", MINE)).reason())
@@ -54,7 +54,7 @@ class NodeAccessIT extends SingleNodeFixture {
     }
 
     @Test
-    void noPasswordWhereOneIsNeededIsAReason() {
+    void reportsAMissingPassword() {
         assertThat(converse(options()).ask(acquire("job", MINE)).reason())
                 .contains("authentication required")
                 .contains("password");
@@ -104,7 +104,7 @@ class NodeAccessIT extends SingleNodeFixture {
     }
 
     @Test
-    void aDatabaseThatDoesNotExistIsAReason() {
+    void reportsAMissingDatabase() {
         Conversation conversation = converse(options().password(SECRET).database(99));
 
         assertThat(conversation.ask(acquire("job", MINE)).reason()).contains("DB index is out of range");

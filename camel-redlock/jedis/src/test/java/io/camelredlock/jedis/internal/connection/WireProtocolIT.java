@@ -47,7 +47,7 @@ final class WireProtocolIT extends SingleNodeFixture {
     @ParameterizedTest
     @EnumSource
     @Tag("servers")
-    void aWrongPasswordIsTheReasonInBoth(WireProtocol protocol) {
+    void reportsAWrongPasswordInBothProtocols(WireProtocol protocol) {
         try (Conversation conversation = converse(options(protocol).password("knock-knock"))) {
             assertThat(conversation.ask(acquire("job", token(1))).reason())
                     .contains("authentication failed")

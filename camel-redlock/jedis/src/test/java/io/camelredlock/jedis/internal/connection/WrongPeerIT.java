@@ -53,7 +53,7 @@ class WrongPeerIT {
     }
 
     @Test
-    void aHttpServerIsNoNode() throws IOException {
+    void reportsAnHttpServer() throws IOException {
         HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.start();
         try (Conversation conversation = brief("localhost:" + http.getAddress().getPort())) {
@@ -78,14 +78,14 @@ class WrongPeerIT {
     }
 
     @Test
-    void redisWithoutTlsIsNoTlsNode() {
+    void reportsAServerWithoutTls() {
         try (Conversation conversation = brief("rediss://" + redis.address())) {
             assertThat(conversation.ask(acquire("job", token(1))).reason()).contains("TLS failed");
         }
     }
 
     @Test
-    void aPasswordWhereNoneIsKnownIsRefusedAndNotRepeated() {
+    void reportsAnUnexpectedPasswordWithoutShowingIt() {
         JedisOptions options =
                 Engines.options().nodes(redis.address()).password("open-sesame").build();
         try (Conversation conversation = Conversation.with(options)) {
@@ -145,7 +145,7 @@ class WrongPeerIT {
 
     /** Imitates a TLS port of Redis that receives plain text. */
     @Test
-    void aPeerThatHangsUpOnTheFirstWordsSeemsToWantTls() throws Exception {
+    void suggestsTlsWhenThePeerClosesAtTheFirstCommand() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread peer = new Thread(() -> hangUpOnAll(server));
             peer.start();
