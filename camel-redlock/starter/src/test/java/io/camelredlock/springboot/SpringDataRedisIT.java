@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.testkit.RedisBackend;
+import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.Map;
@@ -48,24 +49,22 @@ final class SpringDataRedisIT {
     /** As with {@code @ServiceConnection}, a bean replaces the server of the application's properties. */
     @Test
     void leadsOnTheServerOfADetailsBean() {
-        try (RedisNodes nodes = redis.nodes(2).unknown().start()) {
-            Map<String, ?> server =
-                    Map.of("host", nodes.get(1).host(), "port", nodes.get(1).port());
-            Map<String, ?> details = Map.of("standalone", server, "password", "secret");
-            ApplicationContextInitializer<GenericApplicationContext> bean =
-                    context -> SpringData.registerDetails(context, details);
+        try (RedisNodes nodes = redis.nodes(2).unknown().start();
+                ConfigurableApplicationContext application = application(
+                                "spring.data.redis.url=redis://" + nodes.get(0).address())
+                        .initializers(detailsOf(nodes.get(1)))
+                        .run("--spring.autoconfigure.exclude=")) {
+            application.getBean(StringRedisTemplate.class).opsForValue().set("cached", "1");
+            awaitLeadership(application);
 
-            try (ConfigurableApplicationContext application = application(
-                            "spring.data.redis.url=redis://" + nodes.get(0).address())
-                    .initializers(bean)
-                    .run("--spring.autoconfigure.exclude=")) {
-                application.getBean(StringRedisTemplate.class).opsForValue().set("cached", "1");
-                awaitLeadership(application);
-
-                assertThat(nodes.get(1).keys()).contains("cached", "redlock-leader:reports");
-                assertThat(nodes.get(0).keys()).isEmpty();
-            }
+            assertThat(nodes.get(1).keys()).contains("cached", "redlock-leader:reports");
+            assertThat(nodes.get(0).keys()).isEmpty();
         }
+    }
+
+    private static ApplicationContextInitializer<GenericApplicationContext> detailsOf(RedisNode node) {
+        Map<String, ?> server = Map.of("host", node.host(), "port", node.port());
+        return context -> SpringData.registerDetails(context, Map.of("standalone", server, "password", "secret"));
     }
 
     private static String hosts(RedisNodes nodes) {

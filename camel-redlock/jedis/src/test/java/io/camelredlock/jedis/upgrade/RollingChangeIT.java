@@ -73,6 +73,7 @@ final class RollingChangeIT {
             next();
         }
 
+        @SuppressWarnings("FutureReturnValueIgnored") // The callback starts the next attempt.
         private void next() {
             if (!isOver) {
                 redlock.acquireAsync(redlock.request("orders").timeout(Duration.ofSeconds(2)))

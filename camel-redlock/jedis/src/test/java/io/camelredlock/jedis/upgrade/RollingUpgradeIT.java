@@ -4,11 +4,11 @@ package io.camelredlock.jedis.upgrade;
 import static io.camelredlock.jedis.upgrade.Deployment.safe;
 import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_2_0;
 import static io.camelredlock.jedis.upgrade.PortableMember.LEADERSHIP;
-import static io.camelredlock.testkit.RedisNodes.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.jedis.internal.topology.Scenarios;
 import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.Replication;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
@@ -24,12 +24,14 @@ final class RollingUpgradeIT {
     @TestFactory
     List<DynamicTest> scenarios() {
         return new Scenarios(6)
-                .add("Sentinel", safe(V0_2_0, builder().sentinel(), this::upgradeAndRollBack))
-                .add("Cluster", safe(V0_2_0, builder().cluster(), this::upgradeAndRollBack))
-                .add("Sentinel fails over", safe(V0_2_0, builder().sentinel(), this::failOverUnderEachRelease))
-                .add("Cluster fails over", safe(V0_2_0, builder().cluster(), this::failOverUnderEachRelease))
-                .add("one server", safe(V0_2_0, builder().nodes(1), this::upgradeAndRollBack))
-                .add("three servers", safe(V0_2_0, builder(), this::upgradeAndRollBack))
+                .add("Sentinel", safe(V0_2_0, RedisNodes.builder().sentinel(), this::upgradeAndRollBack))
+                .add("Cluster", safe(V0_2_0, RedisNodes.builder().cluster(), this::upgradeAndRollBack))
+                .add(
+                        "Sentinel fails over",
+                        safe(V0_2_0, RedisNodes.builder().sentinel(), this::failOverUnderEachRelease))
+                .add("Cluster fails over", safe(V0_2_0, RedisNodes.builder().cluster(), this::failOverUnderEachRelease))
+                .add("one server", safe(V0_2_0, RedisNodes.builder().nodes(1), this::upgradeAndRollBack))
+                .add("three servers", safe(V0_2_0, RedisNodes.builder(), this::upgradeAndRollBack))
                 .tests();
     }
 

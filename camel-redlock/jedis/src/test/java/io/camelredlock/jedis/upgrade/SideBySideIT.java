@@ -5,10 +5,10 @@ import static io.camelredlock.jedis.upgrade.Deployment.safe;
 import static io.camelredlock.jedis.upgrade.PortableMember.LEADERSHIP;
 import static io.camelredlock.jedis.upgrade.PortableMember.LOCK;
 import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
-import static io.camelredlock.testkit.RedisNodes.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.jedis.internal.topology.Scenarios;
+import io.camelredlock.testkit.RedisNodes;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -25,12 +25,22 @@ final class SideBySideIT {
         Scenarios scenarios = new Scenarios();
         for (EarlierRelease release : EarlierRelease.values()) {
             scenarios
-                    .add(release + ": turns, guarded", safe(release, builder(), on -> takeTurnsAndAdopt(on, "")))
-                    .add(release + ": turns, classic", safe(release, builder(), on -> takeTurnsAndAdopt(on, CLASSIC)))
-                    .add(release + ": nodes restart empty", safe(release, builder(), this::leadWhileNodesRestart))
-                    .add(release + ": a majority loses the lock", safe(release, builder(), this::waitForEachOther))
-                    .add(release + ": classic overlaps", Deployment.of(release, builder(), this::classicOverlaps))
-                    .add(release + ": roll-back", safe(release, builder(), this::takeOverAfterRollBack));
+                    .add(
+                            release + ": turns, guarded",
+                            safe(release, RedisNodes.builder(), on -> takeTurnsAndAdopt(on, "")))
+                    .add(
+                            release + ": turns, classic",
+                            safe(release, RedisNodes.builder(), on -> takeTurnsAndAdopt(on, CLASSIC)))
+                    .add(
+                            release + ": nodes restart empty",
+                            safe(release, RedisNodes.builder(), this::leadWhileNodesRestart))
+                    .add(
+                            release + ": a majority loses the lock",
+                            safe(release, RedisNodes.builder(), this::waitForEachOther))
+                    .add(
+                            release + ": classic overlaps",
+                            Deployment.of(release, RedisNodes.builder(), this::classicOverlaps))
+                    .add(release + ": roll-back", safe(release, RedisNodes.builder(), this::takeOverAfterRollBack));
         }
         return scenarios.tests();
     }

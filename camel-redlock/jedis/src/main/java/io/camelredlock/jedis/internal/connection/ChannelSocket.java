@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread reads or sleeps, one writes; they may be the same.
  */
+@SuppressWarnings(
+        "UnsynchronizedOverridesSynchronized") // The overrides use volatile fields instead of the socket's monitor.
 public final class ChannelSocket extends Socket {
 
     private static final int STEPS = 10;

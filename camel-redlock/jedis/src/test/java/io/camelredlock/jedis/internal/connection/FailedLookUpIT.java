@@ -96,14 +96,14 @@ final class FailedLookUpIT {
         private static void failOneLookUp() throws IOException {
             Path hosts = Path.of(System.getProperty(HOSTS_FILE));
             Files.writeString(hosts, "127.0.0.1 localhost");
-            assertThatThrownBy(() -> InetAddress.getByName("db")).isInstanceOf(UnknownHostException.class);
+            assertThatThrownBy(() -> InetAddress.getAllByName("db")).isInstanceOf(UnknownHostException.class);
             Files.writeString(hosts, HOSTS);
             assertThat(resolves()).as("the JVM remembers the failure").isFalse();
         }
 
         private static boolean resolves() {
             try {
-                return InetAddress.getByName("db").isLoopbackAddress();
+                return InetAddress.getAllByName("db").length > 0;
             } catch (UnknownHostException remembered) {
                 return false;
             }
