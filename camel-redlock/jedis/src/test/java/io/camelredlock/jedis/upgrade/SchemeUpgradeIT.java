@@ -11,7 +11,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.PassiveSession;
-import io.camelredlock.jedis.internal.script.NodeSettings;
+import io.camelredlock.jedis.internal.connection.NodeSettings;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;

@@ -2,11 +2,12 @@
 package io.camelredlock.jedis.internal.data;
 
 import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.connection.NodeSettings;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.script.AcceptedFingerprints;
 import io.camelredlock.jedis.internal.script.ClusterId;
+import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.MaintenanceCalls;
-import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptReply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ public final class PeerSettings {
     public PeerSettings(NodeSettings settings, AcceptedFingerprints fingerprints, TroubleLog trouble) {
         this.fingerprints = fingerprints;
         this.mixesTtl = settings.engine().mixedTtl();
-        this.scripts = new MaintenanceCalls(settings.keys());
+        this.scripts = new MaintenanceCalls(new Keys(settings));
         this.trouble = trouble;
         this.ours = new ArrayList<>(
                 List.of(TAKEOVER + settings.engine().takeover().name().toLowerCase(Locale.ROOT)));

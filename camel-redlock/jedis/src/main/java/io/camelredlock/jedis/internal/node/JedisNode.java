@@ -9,10 +9,10 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.LoopThread;
+import io.camelredlock.jedis.internal.connection.NodeSettings;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.Keys;
-import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.topology.MasterLocator;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class JedisNode implements Node {
         this.locator = locator;
         this.credentials = credentials;
         this.shared = shared;
-        this.keys = settings.keys();
+        this.keys = new Keys(settings);
         this.queue = queue;
         this.callbacks = new Callbacks(name());
         Handshake handshake = new Handshake(settings.jedis(), credentials);
@@ -172,7 +172,7 @@ public final class JedisNode implements Node {
     private boolean isOver(LoopThread ending) {
         boolean interrupted = Thread.interrupted(); // An interrupted caller still waits; closing is quick.
         try {
-            return ending.awaitEnd(settings.farewellNanos());
+            return ending.awaitEnd(settings.closingNanos());
         } catch (InterruptedException impatient) {
             interrupted = true;
             return false;

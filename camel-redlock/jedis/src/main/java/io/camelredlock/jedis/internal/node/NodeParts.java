@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
+import io.camelredlock.jedis.internal.connection.NodeSettings;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
-import io.camelredlock.jedis.internal.script.NodeSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 
 /**

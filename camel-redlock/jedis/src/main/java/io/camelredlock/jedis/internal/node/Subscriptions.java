@@ -10,10 +10,10 @@ import io.camelredlock.jedis.internal.connection.Cause;
 import io.camelredlock.jedis.internal.connection.Credentials;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.connection.NodeSettings;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
 import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.script.Keys;
-import io.camelredlock.jedis.internal.script.NodeSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ public final class Subscriptions implements Runnable {
         this.name = name;
         this.handshake = handshake;
         this.callbacks = callbacks;
-        this.keys = settings.keys();
+        this.keys = new Keys(settings);
         this.ticker = settings.ticker();
         this.queue = queue;
         this.trouble = new TroubleLog(

@@ -2,8 +2,11 @@
 package io.camelredlock.jedis.internal.script;
 
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.internal.connection.NodeSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redis.clients.jedis.args.Rawable;
 
 /** The fingerprints under which this member uses a node, in the form that {@code config.lua} reads. Safe for use by several threads. */
@@ -26,14 +29,39 @@ public final class AcceptedFingerprints {
         argument = encode(isAllowed);
     }
 
+    Fingerprint ours() {
+        return fingerprint(settings.jedis().clusterId(), settings.engine().maxTtl());
+    }
+
+    /** The fingerprints of members that a rolling update has not yet reached. */
+    private List<Fingerprint> others() {
+        String previousId = ClusterId.previous(settings.jedis());
+        RedlockOptions engine = settings.engine();
+        return Stream.of(
+                        fingerprint(previousId, engine.previousMaxTtl()),
+                        fingerprint(previousId, engine.maxTtl()),
+                        fingerprint(settings.jedis().clusterId(), engine.previousMaxTtl()),
+                        ours())
+                .flatMap(Fingerprint::withPreviousScheme)
+                .filter(other -> !other.equals(ours()))
+                .distinct()
+                .toList();
+    }
+
+    private Fingerprint fingerprint(String clusterId, Duration maxTtl) {
+        return new Fingerprint(
+                clusterId,
+                settings.scheme(),
+                maxTtl.toMillis(),
+                settings.engine().driftFactor());
+    }
+
     private Rawable encode(boolean mayReplace) {
         RedlockOptions engine = settings.engine();
         Duration shortest = mayReplace ? RedlockOptions.SHORTEST_MIXED_TTL : engine.maxTtl();
         String range = "\t" + engine.maxTtl().toMillis() + "\t" + shortest.toMillis() + "\t"
                 + engine.longestMaxTtl().toMillis() + (mayReplace ? "\treplace" : "");
-        String others = settings.otherFingerprints().stream()
-                .map(other -> "\n" + other.text())
-                .collect(Collectors.joining());
-        return Argument.of(settings.fingerprint().text() + (engine.mixedTtl() ? range : "") + others);
+        String others = others().stream().map(other -> "\n" + other.text()).collect(Collectors.joining());
+        return Argument.of(ours().text() + (engine.mixedTtl() ? range : "") + others);
     }
 }

@@ -20,12 +20,6 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
 
     private static final int FIRST_SCHEME = 1;
 
-    /**
-     * The version of keys and scripts. Raise it when the previous release cannot use the keys that this one writes, or the reverse.
-     * The two must still work side by side during a rolling upgrade.
-     */
-    static final int SCHEME = FIRST_SCHEME;
-
     private static final Pattern TEXT =
             Pattern.compile("(.*)\\|(\\d{1,9})\\|(\\d{1,18})\\|([0-9.E-]{1,30})", Pattern.DOTALL);
 

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.script;
+package io.camelredlock.jedis.internal.connection;
 
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.JedisOptions;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 
 /**
  * The settings of one node.
@@ -23,50 +21,31 @@ import java.util.stream.Stream;
 public record NodeSettings(
         JedisOptions jedis, RedlockOptions engine, Executor threads, Ticker ticker, int scheme, String cellTag) {
 
+    /**
+     * The version of keys and scripts. Raise it when the previous release cannot use the keys that this one writes, or the reverse.
+     * The two must still work side by side during a rolling upgrade.
+     */
+    public static final int SCHEME = 1;
+
     private static final Duration SHORTEST_READ_TIMEOUT = Duration.ofSeconds(1);
 
     /** Shorter than one second, the shortest idle timeout that Redis allows. */
     private static final Duration LONGEST_CHECK_PERIOD = Duration.ofMillis(800);
 
-    private static final Duration LONGEST_FAREWELL = Duration.ofMillis(500);
+    private static final Duration LONGEST_CLOSING = Duration.ofMillis(500);
 
     public NodeSettings {
         if (jedis.proxy()) {
-            ProxyRules.check(engine);
+            checkForProxy(engine);
         }
     }
 
     public NodeSettings(JedisOptions jedis, RedlockOptions engine, Executor threads, Ticker ticker) {
-        this(jedis, engine, threads, ticker, Fingerprint.SCHEME, "");
+        this(jedis, engine, threads, ticker, SCHEME, "");
     }
 
     public NodeSettings inCell(String tag) {
         return new NodeSettings(jedis, engine, threads, ticker, scheme, tag);
-    }
-
-    public Keys keys() {
-        return new Keys(jedis.keyPrefix(), cellTag);
-    }
-
-    Fingerprint fingerprint() {
-        return fingerprint(jedis.clusterId(), engine.maxTtl());
-    }
-
-    /** The fingerprints of clients that a rolling update has not yet reached. */
-    List<Fingerprint> otherFingerprints() {
-        return Stream.of(
-                        fingerprint(ClusterId.previous(jedis), engine.previousMaxTtl()),
-                        fingerprint(ClusterId.previous(jedis), engine.maxTtl()),
-                        fingerprint(jedis.clusterId(), engine.previousMaxTtl()),
-                        fingerprint())
-                .flatMap(Fingerprint::withPreviousScheme)
-                .filter(other -> !other.equals(fingerprint()))
-                .distinct()
-                .toList();
-    }
-
-    private Fingerprint fingerprint(String clusterId, Duration maxTtl) {
-        return new Fingerprint(clusterId, scheme, maxTtl.toMillis(), engine.driftFactor());
     }
 
     /** Whether replies must show that the server kept its data and a steady clock. */
@@ -85,14 +64,9 @@ public record NodeSettings(
         return Math.min(engine.shortestMaxTtl().toNanos() / 4, LONGEST_CHECK_PERIOD.toNanos());
     }
 
-    /** A slower reply cannot measure the server's clock. */
-    public long slowestLookNanos() {
-        return engine.slowestLook().toNanos();
-    }
-
-    /** The target for the duration of a batch. */
+    /** The target for the duration of a batch. A slower reply says little about the server's clock. */
     public long slowestBatchNanos() {
-        return wantsEvidence() ? slowestLookNanos() : nodeTimeoutNanos();
+        return wantsEvidence() ? engine.slowestLook().toNanos() : nodeTimeoutNanos();
     }
 
     /** A node refuses acquisitions while a reply is this late. */
@@ -101,7 +75,25 @@ public record NodeSettings(
     }
 
     /** How long a closing node may keep delivering queued calls. */
-    public long farewellNanos() {
-        return Math.min(nodeTimeoutNanos(), LONGEST_FAREWELL.toNanos());
+    public long closingNanos() {
+        return Math.min(nodeTimeoutNanos(), LONGEST_CLOSING.toNanos());
+    }
+
+    /** Refuses features that need a second key or the server's identity (S-N4). */
+    private static void checkForProxy(RedlockOptions engine) {
+        if (engine.takeover() != Takeover.CLASSIC) {
+            throw refused("takeover", engine.takeover(), "classic", "a proxy hides whether a server lost its data");
+        }
+        if (engine.fencing()) {
+            throw refused("fencing", true, "false", "a counter is a second key");
+        }
+        if (engine.notifications()) {
+            throw refused("notifications", true, "false", "proxies carry none");
+        }
+    }
+
+    private static IllegalArgumentException refused(String option, Object value, String right, String reason) {
+        return new IllegalArgumentException(
+                option + " " + value + " does not work with proxy nodes: set it to " + right + "; " + reason);
     }
 }

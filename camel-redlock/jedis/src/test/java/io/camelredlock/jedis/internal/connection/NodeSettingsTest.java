@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.script;
+package io.camelredlock.jedis.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,10 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeSettingsTest {
 
-    @ParameterizedTest(name = "ttl {0}: read time-out {1} ms, check every {2} ms, farewell {3} ms")
+    @ParameterizedTest(name = "ttl {0}: read time-out {1} ms, check every {2} ms, closing {3} ms")
     @CsvSource({"PT0.1S, 1000, 25, 25", "PT2S, 1000, 500, 100", "PT10S, 5000, 800, 500", "P10000D, 2147483647, 800, 500"
     })
-    void timeOutsFollowFromTheTtl(Duration ttl, int readMillis, long checkMillis, long farewellMillis) {
+    void timeOutsFollowFromTheTtl(Duration ttl, int readMillis, long checkMillis, long closingMillis) {
         NodeSettings settings = new NodeSettings(
                 JedisOptions.builder().nodes("host:6379").build(),
                 RedlockOptions.builder().ttl(ttl).build(),
@@ -25,7 +25,7 @@ class NodeSettingsTest {
         assertThat(settings.readTimeoutMillis()).isEqualTo(readMillis);
         assertThat(settings.checkPeriodNanos())
                 .isEqualTo(Duration.ofMillis(checkMillis).toNanos());
-        assertThat(settings.farewellNanos())
-                .isEqualTo(Duration.ofMillis(farewellMillis).toNanos());
+        assertThat(settings.closingNanos())
+                .isEqualTo(Duration.ofMillis(closingMillis).toNanos());
     }
 }
