@@ -4,10 +4,12 @@ package io.camelredlock.core;
 import java.util.Optional;
 
 /**
- * The engine's connection to one Redis master. Safety depends on these promises of an implementation:
+ * The engine's connection to one voter: a Redis master, the master that Sentinels name, or a cell of a Redis Cluster. Safety depends on these promises of an implementation:
  *
  * <ul>
- * <li>It executes commands in order (S-C1) and at most once. After a reconnect it resends only releases (S-C3).
+ * <li>It executes the commands of each resource in order (S-C1). Commands of different resources may overtake each other.
+ * <li>It sends a command again only if the server rejected it without running it, and never after a later command of the same token has
+ *     run. After a reconnect it resends only releases (S-C3).
  * <li>It is thread-safe, never blocks, and never calls back on the caller's thread. Its callbacks never overlap.
  * <li>It throws nothing while the server is down, and keeps reconnecting in the background.
  * <li>It keeps an undelivered release for its ttl and sends it first after a reconnect.
@@ -15,7 +17,7 @@ import java.util.Optional;
  */
 public interface Node extends AutoCloseable {
 
-    /** Returns the address for logs and reports: {@code host:port}, without credentials. */
+    /** Returns the name for logs and reports, such as {@code host:port}. It has no credentials, and a fail-over does not change it. */
     String name();
 
     /**

@@ -17,33 +17,29 @@ public final class TroubleLog {
     private static final int MOST_CAUSES = 32;
 
     private final String subject;
-    private final String trouble;
-    private final String relief;
+    private final String failure;
+    private final String recovery;
     private final Map<String, Long> loggedNanos = new LinkedHashMap<>();
     private final Set<String> loggedOnce = new HashSet<>();
-    private volatile String cause = "";
+    private String lastCause = "";
     private boolean isLogged;
 
-    /** The log shows "subject trouble: cause" and later "subject relief". */
-    public TroubleLog(String subject, String trouble, String relief) {
+    /** The log shows "subject failure: cause" and later "subject recovery". */
+    public TroubleLog(String subject, String failure, String recovery) {
         this.subject = subject;
-        this.trouble = trouble;
-        this.relief = relief;
+        this.failure = failure;
+        this.recovery = recovery;
     }
 
-    /** The current problem, or empty. */
-    public String cause() {
-        return cause;
-    }
-
-    public synchronized void failing(String newCause, long nowNanos) {
-        if (newCause.equals(cause)) {
+    /** Logs a lasting problem, unless it is the one that was reported last. */
+    public synchronized void failing(String cause, long nowNanos) {
+        if (cause.equals(lastCause)) {
             return;
         }
-        cause = newCause;
-        if (isNews(newCause, nowNanos)) {
+        lastCause = cause;
+        if (isNews(cause, nowNanos)) {
             isLogged = true;
-            LOG.warn("{} {}: {}", subject, trouble, newCause);
+            LOG.warn("{} {}: {}", subject, failure, cause);
         }
     }
 
@@ -61,14 +57,15 @@ public final class TroubleLog {
         }
     }
 
+    /** Logs the end of the problem, if its beginning was logged. */
     public synchronized void over() {
-        if (cause.isEmpty()) {
+        if (lastCause.isEmpty()) {
             return;
         }
-        cause = "";
+        lastCause = "";
         if (isLogged) {
             isLogged = false;
-            LOG.info("{} {}", subject, relief);
+            LOG.info("{} {}", subject, recovery);
         }
     }
 

@@ -6,9 +6,9 @@ package io.camelredlock.jedis.internal.node;
  * answer reveals about the node's clock. The limit grows while the node executes a batch in a small part of the allowed time. The
  * round trip does not count, because smaller batches do not shorten it. Confined to the node's thread.
  */
-public final class BatchSize {
+final class BatchSize {
 
-    public static final int LARGEST = 512;
+    static final int LARGEST = 512;
 
     private static final int SMALLEST = 16;
 
@@ -26,17 +26,17 @@ public final class BatchSize {
     private int size = SMALLEST;
 
     /** An answer that takes longer than {@code longestNanos} is of no use. */
-    public BatchSize(long longestNanos) {
+    BatchSize(long longestNanos) {
         this.longestNanos = longestNanos;
         this.floor = (int) Math.max(SMALLEST, Math.min(CallGroups.LARGEST, longestNanos / 8 / COMMAND_NANOS));
     }
 
-    public int get() {
+    int get() {
         return size;
     }
 
     /** The limit for a batch of nothing but renewals. They are cheap, and no takeover depends on their clock samples. */
-    public int forRenewals() {
+    int forRenewals() {
         return Math.min(LARGEST, 8 * size);
     }
 
@@ -46,7 +46,7 @@ public final class BatchSize {
     }
 
     /** Records a finished batch. */
-    public void answered(int commands, long tookNanos) {
+    void answered(int commands, long tookNanos) {
         quickestNanos = Math.min(quickestNanos, tookNanos);
         long work = tookNanos - quickestNanos;
         long allowed = Math.max(longestNanos / 4 - quickestNanos, longestNanos / 8);

@@ -31,7 +31,7 @@ public final class JedisNode implements Node {
     private final CallQueue queue;
     private final Callbacks callbacks;
     private final Subscriptions subscriptions;
-    private final TroubleLog trouble;
+    private final NodeHealth health;
     private final PeerSettings peers;
     private final NodeLoop loop;
     private final LoopThread thread;
@@ -54,13 +54,12 @@ public final class JedisNode implements Node {
         this.callbacks = new Callbacks(name());
         Handshake handshake = new Handshake(settings.jedis(), credentials);
         this.subscriptions = new Subscriptions(name(), handshake, callbacks, settings, queue);
-        this.trouble = new TroubleLog("Node " + name(), "gives no vote", "votes again");
+        TroubleLog log = new TroubleLog("Node " + name(), "gives no vote", "votes again");
         ScriptCalls scripts = new ScriptCalls(settings);
-        this.peers = new PeerSettings(settings, scripts.fingerprints(), trouble);
-        GrantCheck grants = new GrantCheck(trouble, settings.checkPeriodNanos());
+        this.peers = new PeerSettings(settings, scripts.fingerprints(), log);
+        this.health = new NodeHealth(log, settings);
         this.loop = new NodeLoop(
-                new NodeParts(settings, handshake, queue, callbacks, subscriptions, scripts, peers, trouble, grants),
-                locator);
+                new NodeParts(settings, handshake, queue, callbacks, subscriptions, scripts, peers, health), locator);
         this.thread = new LoopThread(settings.threads(), loop, this::refused);
         this.listening = new LoopThread(settings.threads(), subscriptions, subscriptions::refused);
     }
@@ -117,12 +116,16 @@ public final class JedisNode implements Node {
     @Override
     public String condition() {
         keepRunning();
-        String condition = queue.isClosed() ? "closed" : queue.state().condition();
-        if (!condition.equals("ok")) {
-            return condition;
+        NodeState state = queue.state();
+        if (queue.isClosed()) {
+            return "closed";
         }
-        String doubt = queue.refusal(Verb.ACQUIRE).map(Answer::reason).orElseGet(trouble::cause);
-        return doubt.isEmpty() ? condition : doubt;
+        return state.isVoting()
+                ? queue.refusal(Verb.ACQUIRE)
+                        .map(Answer::reason)
+                        .or(health::refusal)
+                        .orElse("ok")
+                : state.reason();
     }
 
     @Override
@@ -166,14 +169,14 @@ public final class JedisNode implements Node {
     private void refused(Throwable cause) {
         String reason = "its thread cannot be started: " + cause;
         queue.become(NodeState.disconnected(reason));
-        trouble.failing(reason, settings.ticker().nanosNotAhead());
+        health.logFailure(reason);
     }
 
     private boolean isOver(LoopThread ending) {
         boolean interrupted = Thread.interrupted(); // An interrupted caller still waits; closing is quick.
         try {
             return ending.awaitEnd(settings.closingNanos());
-        } catch (InterruptedException impatient) {
+        } catch (InterruptedException interrupt) {
             interrupted = true;
             return false;
         } finally {

@@ -108,11 +108,12 @@ final class NodeLoop implements Runnable {
 
     private void ended(NodeSession last) {
         if (last.isReplica()) {
-            queue.become(queue.state().hungUp());
+            queue.become(
+                    new NodeState(NodeState.Phase.LEFT_REPLICA, queue.state().reason()));
             queue.identify("");
             answerQueued(queue.state().refusal(Verb.ACQUIRE).orElseThrow());
         } else {
-            queue.become(NodeState.STARTING); // No call was lost, so the queued ones wait for the next connection.
+            queue.become(NodeState.CONNECTING); // No call was lost, so the queued ones wait for the next connection.
         }
         if (timer.isTooSlow()) {
             timer.replaced();
@@ -123,7 +124,7 @@ final class NodeLoop implements Runnable {
     private void recover(Throwable unexpected) {
         String cause = String.valueOf(unexpected);
         queue.become(NodeState.disconnected(cause));
-        if (parts.trouble().isNews("unexpected " + cause, parts.now())) {
+        if (parts.health().isNews("unexpected " + cause)) {
             LOG.error("Unexpected error on node {}, reconnecting", locator.name(), unexpected);
         }
         disconnected(cause);
@@ -141,7 +142,7 @@ final class NodeLoop implements Runnable {
         answerQueued(isEnd ? "closed" : "not connected: " + cause);
         // The loss of a good connection is logged only if the immediate next attempt fails as well.
         if (!isEnd && !isProven()) {
-            parts.trouble().failing(cause, parts.now());
+            parts.health().logFailure(cause);
         }
     }
 
@@ -164,7 +165,7 @@ final class NodeLoop implements Runnable {
 
     private void fail(Call call, Answer refusal) {
         if (call.command().verb().isRelease()) {
-            queue.owe(call);
+            queue.keepRelease(call);
         }
         parts.callbacks().answer(call, refusal);
     }

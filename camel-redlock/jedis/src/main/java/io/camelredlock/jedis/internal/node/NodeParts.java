@@ -2,7 +2,6 @@
 package io.camelredlock.jedis.internal.node;
 
 import io.camelredlock.jedis.internal.connection.NodeSettings;
-import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 
@@ -16,8 +15,7 @@ import io.camelredlock.jedis.internal.script.ScriptCalls;
  * @param subscriptions the second connection, on which the node's thread writes
  * @param scripts encodes commands
  * @param peers compares settings with other clients
- * @param trouble logs problems for operators
- * @param grants tracks whether the server grants locks
+ * @param health reports problems, and tracks whether the server grants locks
  */
 record NodeParts(
         NodeSettings settings,
@@ -27,8 +25,7 @@ record NodeParts(
         Subscriptions subscriptions,
         ScriptCalls scripts,
         PeerSettings peers,
-        TroubleLog trouble,
-        GrantCheck grants) {
+        NodeHealth health) {
 
     long now() {
         return settings.ticker().nanosNotAhead();

@@ -5,50 +5,48 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Verb;
 import java.util.Optional;
 
-/** Whether a node takes commands now, and what it answers if not. Immutable, so that a submitter needs one read. */
-public final class NodeState {
+/**
+ * Whether a node takes commands now. Immutable, so that a submitter needs one read.
+ *
+ * @param reason why the node does not vote; empty if it does
+ */
+record NodeState(Phase phase, String reason) {
 
-    /** The node is connecting, and commands wait in the queue. */
-    static final NodeState STARTING = new NodeState("connecting", Optional.empty(), Optional.empty());
-
-    /** Connected, inspected, and fit to vote. */
-    static final NodeState VOTING = new NodeState("ok", Optional.empty(), Optional.empty());
-
-    private final String condition;
-    private final Optional<Answer> refusal;
-    private final Optional<Answer> releaseRefusal;
-
-    private NodeState(String condition, Optional<Answer> refusal, Optional<Answer> releaseRefusal) {
-        this.condition = condition;
-        this.refusal = refusal;
-        this.releaseRefusal = releaseRefusal;
+    enum Phase {
+        /** Commands wait in the queue. */
+        CONNECTING,
+        /** Connected, inspected, and fit to vote. */
+        VOTING,
+        /** The server must not vote, but it still gets releases. */
+        INELIGIBLE,
+        /** The node has left a replica to find the master. Releases are refused as well, and delivered later. */
+        LEFT_REPLICA,
+        DISCONNECTED
     }
 
-    /** The server must not vote, but it still gets releases. */
-    public static NodeState ineligible(String reason) {
-        return new NodeState(reason, Optional.of(Answer.ineligible(reason)), Optional.empty());
+    static final NodeState CONNECTING = new NodeState(Phase.CONNECTING, "connecting");
+    static final NodeState VOTING = new NodeState(Phase.VOTING, "");
+
+    static NodeState ineligible(String reason) {
+        return new NodeState(Phase.INELIGIBLE, reason);
     }
 
-    public static NodeState disconnected(String cause) {
-        String reason = "not connected: " + cause;
-        return new NodeState(
-                reason,
-                Optional.of(Answer.failed(reason)),
-                Optional.of(Answer.failed(reason + "; the release follows")));
+    static NodeState disconnected(String cause) {
+        return new NodeState(Phase.DISCONNECTED, "not connected: " + cause);
     }
 
-    /** The same state without a connection, so that releases are refused as well and delivered later. */
-    NodeState hungUp() {
-        return new NodeState(condition, refusal, refusal);
+    boolean isVoting() {
+        return phase == Phase.VOTING;
     }
 
-    /** {@code ok}, or why the node does not vote. */
-    String condition() {
-        return condition;
-    }
-
-    /** The answer to a command that is not taken. */
+    /** The answer to a command that the node does not take. */
     Optional<Answer> refusal(Verb verb) {
-        return verb.isRelease() ? releaseRefusal : refusal;
+        return switch (phase) {
+            case CONNECTING, VOTING -> Optional.empty();
+            case INELIGIBLE -> verb.isRelease() ? Optional.empty() : Optional.of(Answer.ineligible(reason));
+            case LEFT_REPLICA -> Optional.of(Answer.ineligible(reason));
+            case DISCONNECTED ->
+                Optional.of(Answer.failed(verb.isRelease() ? reason + "; the release follows" : reason));
+        };
     }
 }

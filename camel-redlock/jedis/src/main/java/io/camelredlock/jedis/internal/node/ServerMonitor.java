@@ -96,8 +96,7 @@ final class ServerMonitor {
             authenticatedNanos = now;
             parts.handshake()
                     .renew(connection)
-                    .ifPresent(refusal ->
-                            parts.trouble().mention("it refuses the new credentials: " + Cause.of(refusal), now));
+                    .ifPresent(refusal -> parts.health().warn("it refuses the new credentials: " + Cause.of(refusal)));
             moveSubscriptions();
         }
     }
@@ -124,8 +123,8 @@ final class ServerMonitor {
         if (seen.clock().nodeMillis() > 0) {
             batchSize.answered(1, seen.clock().tookNanos()); // One command takes hardly longer than the round trip.
         }
-        if (!seen.neverClean().isEmpty() && parts.trouble().isNews(seen.neverClean(), timer.lastReplyNanos())) {
-            parts.grants().doubt("it votes, but every new holder has to wait: " + seen.neverClean());
+        if (!seen.neverClean().isEmpty() && parts.health().isNews(seen.neverClean())) {
+            parts.health().requestTrial("it votes, but every new holder has to wait: " + seen.neverClean());
         }
         return found;
     }
@@ -136,10 +135,10 @@ final class ServerMonitor {
             isVoting = false;
             isReplica = found.isReplica();
             parts.queue().become(NodeState.ineligible(found.refusal()));
-            parts.trouble().failing(found.refusal(), checkedNanos);
+            parts.health().logFailure(found.refusal());
             return;
         }
-        if (parts.queue().state() != NodeState.VOTING) {
+        if (!parts.queue().state().isVoting()) {
             parts.handshake().loadScripts(connection);
             deliverPendingReleases();
             if (parts.settings().wantsEvidence()) {
@@ -147,7 +146,7 @@ final class ServerMonitor {
                 timer.stop();
             }
             parts.peers().lookBeforeVoting(connection, parts.now());
-            data.blindSpot().ifPresent(parts.trouble()::mentionOnce);
+            data.blindSpot().ifPresent(parts.health()::warnOnce);
             parts.queue().become(NodeState.VOTING);
         }
         deliverPendingReleases(); // More may have come while the node was still being checked.
@@ -155,16 +154,16 @@ final class ServerMonitor {
     }
 
     private void deliverPendingReleases() {
-        parts.queue().owed().deliver(checkedNanos, pipeline::run);
+        parts.queue().pendingReleases().deliver(checkedNanos, pipeline::run);
     }
 
     private void announce() {
         Optional<Answer> duplicate = parts.queue().refusal(Verb.ACQUIRE);
         boolean wasVoting = isVoting;
         isVoting = duplicate.isEmpty();
-        duplicate.ifPresent(same -> parts.trouble().failing(same.reason(), timer.lastReplyNanos()));
+        duplicate.ifPresent(same -> parts.health().logFailure(same.reason()));
         if (isVoting && !wasVoting) {
-            parts.grants().connected();
+            parts.health().connected();
             parts.callbacks().available();
         }
     }

@@ -35,7 +35,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * <p>This thread reads, and the node's thread writes, so a full socket never blocks a caller. JedisPubSub does not fit: it
  * allows only one writer, and without a read timeout it never notices a vanished server.
  */
-public final class Subscriptions implements Runnable {
+final class Subscriptions implements Runnable {
 
     /** The server and user of the command connection. A subscribed connection cannot send AUTH, so a new user needs a new one. */
     record Target(NodeAddress address, String runId, Credentials credentials) {}
@@ -56,7 +56,7 @@ public final class Subscriptions implements Runnable {
     private final Keys keys;
     private final Ticker ticker;
     private final CallQueue queue;
-    private final TroubleLog trouble;
+    private final TroubleLog problems;
     private final Backoff backoff = new Backoff(new SplittableRandom());
     private final Map<String, Resource> wanted = new ConcurrentHashMap<>();
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
@@ -75,7 +75,7 @@ public final class Subscriptions implements Runnable {
         this.keys = new Keys(settings);
         this.ticker = settings.ticker();
         this.queue = queue;
-        this.trouble = new TroubleLog(
+        this.problems = new TroubleLog(
                 "Node " + name, "sends no release notifications, so waiters poll", "sends release notifications again");
     }
 
@@ -126,7 +126,7 @@ public final class Subscriptions implements Runnable {
 
     /** Logs that the thread could not start. */
     void refused(Throwable cause) {
-        trouble.failing("its thread cannot be started: " + cause, ticker.nanosNotAhead());
+        problems.failing("its thread cannot be started: " + cause, ticker.nanosNotAhead());
     }
 
     /** Ends {@link #run} soon. */
@@ -204,7 +204,7 @@ public final class Subscriptions implements Runnable {
         }
         backoff.reset();
         refusals = 0;
-        trouble.over();
+        problems.over();
         if (reply instanceof List<?> message
                 && message.size() > 1
                 && message.get(0) instanceof byte[] kind
@@ -235,14 +235,14 @@ public final class Subscriptions implements Runnable {
         LOG.debug("{} sends no release notifications for now: {}", name, cause);
         boolean isRefused = failure instanceof JedisDataException;
         if ((isRefused && isOursAlone()) || !(failure instanceof JedisException)) {
-            trouble.failing(cause, ticker.nanosNotAhead());
+            problems.failing(cause, ticker.nanosNotAhead());
         }
         pause(isRefused ? PAUSE_AFTER_REFUSAL_NANOS : backoff.nextNanos());
     }
 
     /** Whether the command connection works. If not, that connection logs the cause. */
     private boolean isOursAlone() {
-        return ++refusals > 1 && queue.state() == NodeState.VOTING;
+        return ++refusals > 1 && queue.state().isVoting();
     }
 
     private void pause(long nanos) {

@@ -3,6 +3,7 @@ package io.camelredlock.jedis.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.jedis.fixture.CapturedLog;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -13,14 +14,17 @@ class TroubleLogTest {
     private final TroubleLog log = new TroubleLog("Node a:1", "gives no vote", "votes again");
 
     @Test
-    void theCauseStandsUntilItIsOver() {
-        log.failing("connection refused", 0);
-        log.failing("loading", 1);
-        assertThat(log.cause()).isEqualTo("loading");
+    void logsALastingProblemOnceAndAgainWhenItReturns() {
+        try (CapturedLog captured = new CapturedLog()) {
+            log.failing("loading", 0);
+            log.failing("loading", 2 * MINUTE);
+            log.over();
+            log.failing("loading", 4 * MINUTE);
 
-        log.over();
-
-        assertThat(log.cause()).isEmpty();
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.endsWith("Node a:1 gives no vote: loading"))
+                    .hasSize(2);
+        }
     }
 
     @Test

@@ -55,13 +55,13 @@ class CallQueueTest {
     }
 
     @Test
-    void aDisconnectedNodeRefusesAllAndOwesReleases() {
+    void aDisconnectedNodeRefusesAllAndKeepsReleases() {
         queue.become(NodeState.disconnected("connection refused"));
 
         assertThat(queue.offer(acquire)).contains(Answer.failed("not connected: connection refused"));
-        assertThat(queue.owed().size()).isZero();
+        assertThat(queue.pendingReleases().size()).isZero();
         assertThat(queue.offer(release)).map(Answer::outcome).contains(Outcome.FAILED);
-        assertThat(queue.owed().size()).isEqualTo(1);
+        assertThat(queue.pendingReleases().size()).isEqualTo(1);
         assertThat(queue.isEmpty()).isTrue();
     }
 
@@ -83,12 +83,12 @@ class CallQueueTest {
     }
 
     @Test
-    void aClosedNodeTakesNothingAndOwesNothing() {
+    void aClosedNodeTakesNothingAndKeepsNoRelease() {
         queue.close();
 
         assertThat(queue.offer(acquire)).contains(Answer.failed("closed"));
         assertThat(queue.offer(release)).contains(Answer.failed("closed"));
-        assertThat(queue.owed().size()).isZero();
+        assertThat(queue.pendingReleases().size()).isZero();
     }
 
     @Test

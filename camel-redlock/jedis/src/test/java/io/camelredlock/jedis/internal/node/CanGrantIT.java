@@ -135,7 +135,9 @@ final class CanGrantIT extends SingleNodeFixture {
         assertThat(redlock.nodes()).extracting(NodeReport::condition).containsOnly("ok");
         assertThat(redlock.hasQuorum()).isTrue();
         assertThat(about(log, line -> line.contains("votes again"))).hasSize(1);
-        assertThat(redis.keys("redlock*:" + GrantCheck.NAME)).as("left over").isEmpty();
+        assertThat(redis.keys("redlock*:" + NodeHealth.TRIAL_LOCK))
+                .as("left over")
+                .isEmpty();
     }
 
     private static void ask(Redlock redlock) {

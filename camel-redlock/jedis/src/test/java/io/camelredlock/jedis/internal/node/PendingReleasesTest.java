@@ -7,7 +7,7 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.fixture.Conversation;
-import io.camelredlock.jedis.internal.node.PendingReleases.Owed;
+import io.camelredlock.jedis.internal.node.PendingReleases.Pending;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,56 +16,56 @@ class PendingReleasesTest {
 
     private static final long NOW = Long.MAX_VALUE - 5; // clocks may overflow
 
-    private final PendingReleases owed = new PendingReleases();
+    private final PendingReleases pending = new PendingReleases();
 
     @Test
     void theyAreHandedOutInTheirOrderAndOnce() {
-        owed.add(release("a", 100), NOW);
-        owed.add(release("b", 100), NOW);
-        owed.add(release("c", 100), NOW);
+        pending.add(release("a", 100), NOW);
+        pending.add(release("b", 100), NOW);
+        pending.add(release("c", 100), NOW);
 
-        assertThat(names(owed.take(2, NOW))).containsExactly("a", "b");
-        assertThat(names(owed.take(2, NOW))).containsExactly("c");
-        assertThat(owed.take(2, NOW)).isEmpty();
+        assertThat(names(pending.take(2, NOW))).containsExactly("a", "b");
+        assertThat(names(pending.take(2, NOW))).containsExactly("c");
+        assertThat(pending.take(2, NOW)).isEmpty();
     }
 
     @Test
     void dropsExpiredReleases() {
-        owed.add(release("long", 100), NOW);
-        owed.add(release("short", 10), NOW);
+        pending.add(release("long", 100), NOW);
+        pending.add(release("short", 10), NOW);
 
-        assertThat(names(owed.take(9, NOW + millis(10)))).containsExactly("long");
+        assertThat(names(pending.take(9, NOW + millis(10)))).containsExactly("long");
     }
 
     @Test
     void expiredReleasesTakeNoRoom() {
         for (int i = 0; i < 100; i++) {
-            owed.add(release("job-" + i, 10), NOW + millis(i));
+            pending.add(release("job-" + i, 10), NOW + millis(i));
         }
 
-        assertThat(owed.size()).isEqualTo(10);
+        assertThat(pending.size()).isEqualTo(10);
     }
 
     @Test
     void beyondTheLimitTheOldestAreForgotten() {
         for (int i = 0; i <= PendingReleases.MOST; i++) {
-            owed.add(release("job-" + i, 100), NOW);
+            pending.add(release("job-" + i, 100), NOW);
         }
 
-        assertThat(owed.size()).isEqualTo(PendingReleases.MOST);
-        assertThat(names(owed.take(1, NOW))).containsExactly("job-1");
+        assertThat(pending.size()).isEqualTo(PendingReleases.MOST);
+        assertThat(names(pending.take(1, NOW))).containsExactly("job-1");
     }
 
     @Test
     void undeliveredReleasesStayFirst() {
-        owed.add(release("a", 100), NOW);
-        owed.add(release("b", 100), NOW);
-        List<Owed> taken = owed.take(2, NOW);
-        owed.add(release("c", 100), NOW);
+        pending.add(release("a", 100), NOW);
+        pending.add(release("b", 100), NOW);
+        List<Pending> taken = pending.take(2, NOW);
+        pending.add(release("c", 100), NOW);
 
-        owed.giveBack(taken);
+        pending.giveBack(taken);
 
-        assertThat(names(owed.take(3, NOW))).containsExactly("a", "b", "c");
+        assertThat(names(pending.take(3, NOW))).containsExactly("a", "b", "c");
     }
 
     private static Command release(String name, long ttlMillis) {
@@ -73,8 +73,8 @@ class PendingReleasesTest {
                 Verb.RELEASE, List.of(Resource.lock(name)), List.of(Conversation.token(1)), ttlMillis, List.of(), "m");
     }
 
-    private static List<String> names(List<Owed> owed) {
-        return owed.stream()
+    private static List<String> names(List<Pending> pending) {
+        return pending.stream()
                 .map(each -> each.release().resources().get(0).name())
                 .toList();
     }

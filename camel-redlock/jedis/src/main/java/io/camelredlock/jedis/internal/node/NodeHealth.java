@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.node;
+
+import io.camelredlock.core.Call;
+import io.camelredlock.core.Command;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Resource.Space;
+import io.camelredlock.core.Token;
+import io.camelredlock.core.Verb;
+import io.camelredlock.jedis.internal.connection.NodeSettings;
+import io.camelredlock.jedis.internal.connection.TroubleLog;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells operators what is wrong with a node, and tracks whether its server grants locks. After a refusal only a grant proves recovery,
+ * because a server that is out of memory still answers releases. The node's thread therefore acquires and releases a trial lock.
+ * Confined to that thread, except for {@link #refusal} and the methods that only log.
+ */
+final class NodeHealth {
+
+    static final String TRIAL_LOCK = "camel-redlock-trial";
+
+    private static final long TRIAL_MILLIS = 1_000;
+
+    private final TroubleLog log;
+    private final NodeSettings settings;
+    private final SecureRandom random = new SecureRandom();
+    private volatile @Nullable String refusal;
+    private Space space = Space.LOCK;
+    private boolean isTrialRequested;
+    private String warningAfterTrial = "";
+    private long triedNanos;
+
+    NodeHealth(TroubleLog log, NodeSettings settings) {
+        this.log = log;
+        this.settings = settings;
+    }
+
+    /** Why the server grants no locks, although it is connected. */
+    Optional<String> refusal() {
+        return Optional.ofNullable(refusal);
+    }
+
+    /** Logs why the node gives no vote. */
+    void logFailure(String cause) {
+        log.failing(cause, now());
+    }
+
+    void warn(String text) {
+        log.mention(text, now());
+    }
+
+    void warnOnce(String text) {
+        log.mentionOnce(text);
+    }
+
+    /** Returns true at most once a minute for the same text. */
+    boolean isNews(String text) {
+        return log.isNews(text, now());
+    }
+
+    void granted() {
+        refusal = null;
+        log.over();
+    }
+
+    /** The server refused the command for a reason that applies to every grant. */
+    void refused(Command asked, String reason) {
+        if (asked.verb() == Verb.ACQUIRE) {
+            space = asked.resources().get(0).space();
+        }
+        refusal = reason;
+        warningAfterTrial = "";
+        logFailure(reason);
+    }
+
+    /** Requests a trial after another failure. The warning is logged only if the trial succeeds, so that no cause appears twice. */
+    void requestTrial(String warning) {
+        isTrialRequested = true;
+        warningAfterTrial = warning;
+    }
+
+    /** A new connection ends every problem except a refusal to grant. */
+    void connected() {
+        if (refusal == null) {
+            log.over();
+        } else {
+            isTrialRequested = true;
+        }
+    }
+
+    /** A refusing node gets about one trial per check. */
+    boolean isTrialDue(long nowNanos) {
+        return isTrialRequested || (refusal != null && nowNanos - triedNanos >= settings.checkPeriodNanos() / 2);
+    }
+
+    /** Passes a grant and its release to {@code exchange}, which sends them together and reports their answers to this object. */
+    void runTrial(Consumer<List<Call>> exchange) {
+        isTrialRequested = false;
+        triedNanos = now();
+        Resource name = new Resource(space, TRIAL_LOCK);
+        Token token = new Token(String.format("%016x%016x", random.nextLong(), random.nextLong()));
+        exchange.accept(List.of(call(Verb.ACQUIRE, name, token, List.of(0L)), call(Verb.UNDO, name, token, List.of())));
+        if (!warningAfterTrial.isEmpty()) {
+            warn(warningAfterTrial);
+            warningAfterTrial = "";
+        }
+    }
+
+    private long now() {
+        return settings.ticker().nanosNotAhead();
+    }
+
+    private static Call call(Verb verb, Resource name, Token token, List<Long> fences) {
+        Call call = new Call(new Command(verb, List.of(name), List.of(token), TRIAL_MILLIS, fences, ""), answer -> {});
+        call.begin();
+        return call;
+    }
+}
