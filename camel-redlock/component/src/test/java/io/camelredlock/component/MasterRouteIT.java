@@ -122,7 +122,7 @@ final class MasterRouteIT extends TwoMembers {
         b.route(ticking("b")).start();
 
         CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> stopRoute(a));
-        await().atMost(SOON).until(() -> !a.service.isLeader("orders"));
+        await().atMost(SOON).until(() -> !a.consumes("work"));
         await().during(TTL.plusSeconds(1)).atMost(TTL.multipliedBy(3)).until(() -> !isFree(nodes, "orders"));
         workMayEnd.countDown();
         stop.join();
@@ -197,9 +197,11 @@ final class MasterRouteIT extends TwoMembers {
         RedlockClusterView view = a.leading("orders");
 
         await().atMost(SOON).until(() -> isThere("late Leadership")); // counted from the notification of camel-master
+        a.context.getShutdownStrategy().setTimeUnit(TimeUnit.MILLISECONDS); // too short to wait for the consumer
         view.setDisabled(true); // within the second that camel-master waits before it starts the consumer
         await().atMost(SOON).until(() -> journal.has("a"));
 
+        a.context.getShutdownStrategy().setTimeUnit(TimeUnit.SECONDS);
         await().atMost(SOON).until(this::isQuiet);
         assertThat(view.getLocalMember().isLeader()).isFalse();
     }

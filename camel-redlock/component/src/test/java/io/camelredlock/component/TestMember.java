@@ -4,11 +4,14 @@ package io.camelredlock.component;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.testkit.RedisNodes;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterView;
+import org.apache.camel.component.master.MasterConsumer;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.support.service.ServiceHelper;
 
 /** A Camel context with a cluster service. */
 final class TestMember implements AutoCloseable {
@@ -86,6 +89,13 @@ final class TestMember implements AutoCloseable {
 
     static String leaderOf(CamelClusterView view) {
         return view.getLeader().map(CamelClusterMember::getId).orElse("nobody");
+    }
+
+    /** Whether the consumer that camel-master has created for the route is running. */
+    boolean consumes(String routeId) throws ReflectiveOperationException {
+        Field delegate = MasterConsumer.class.getDeclaredField("delegatedConsumer");
+        delegate.setAccessible(true);
+        return ServiceHelper.isStarted(delegate.get(context.getRoute(routeId).getConsumer()));
     }
 
     String id() {

@@ -5,7 +5,6 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.ServiceReport;
 import io.camelredlock.component.internal.routes.ContextWatch;
-import io.camelredlock.component.internal.routes.InflightMasterExchanges;
 import io.camelredlock.component.internal.routes.ViewReferences;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,7 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.camel.CamelContext;
 import org.apache.camel.ServiceStatus;
 
 /**
@@ -112,14 +110,9 @@ public final class ClusterViews implements ContextWatch.Listener {
 
     @Override
     public void contextStopping() {
-        Optional<CamelEngine> engine = member.engineIfOpen();
-        if (engine.isPresent() && !member.isLeaving()) {
+        if (member.engineIfOpen().isPresent() && !member.isLeaving()) {
             member.beginLeaving();
-            CamelContext context = service.getCamelContext();
-            InflightMasterExchanges inflight = new InflightMasterExchanges(context.getShutdownStrategy());
-            inflight.suspendConsumers(context);
             elections.values().forEach(NamespaceElection::leaveWithContext);
-            inflight.await(context, engine.get().timers());
         }
     }
 

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
 import io.camelredlock.component.internal.routes.Drain;
 import io.camelredlock.component.internal.routes.Drains;
 import io.camelredlock.component.internal.routes.IdleRoutes;
+import io.camelredlock.component.internal.routes.MasterDrain;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Resource;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class NamespaceElection {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceElection.class);
+    private static final Duration DRAIN_CHECK = Duration.ofMillis(50);
     private static final CompletionStage<Void> NOTHING_TO_DRAIN = CompletableFuture.completedStage(null);
 
     private final AbstractCamelClusterView view;
@@ -169,10 +171,12 @@ public final class NamespaceElection {
         }
     }
 
+    /** The pause begins after the drain, so that another member can take over. */
     private void competeAfter(Duration pause) {
+        boolean draining = openDrain().isPresent();
         member.engineIfOpen()
-                .ifPresent(open -> open.schedule(pause, () -> {
-                    if (resigning && openDrain().isPresent()) {
+                .ifPresent(open -> open.schedule(draining ? DRAIN_CHECK : pause, () -> {
+                    if (resigning && draining) {
                         competeAfter(pause);
                     } else if (resigning) {
                         setDisabled(false);
@@ -210,6 +214,7 @@ public final class NamespaceElection {
         if (!disabled && view.getCamelContext().isStarted()) {
             openDrain().ifPresent(Drain::cancel); // continues a term that was draining
             current.start();
+            listeners.masterDrain().ifPresent(MasterDrain::cancel);
         } else if (disabled || isLeading() || openDrain().isPresent()) {
             leave(current::disable);
         } else {
@@ -234,6 +239,9 @@ public final class NamespaceElection {
     }
 
     private void leave(Consumer<CompletionStage<?>> releaseAfter) {
+        if (isLeading()) {
+            listeners.drainMasterRoutes(() -> fencingToken().isPresent());
+        }
         leave(() -> Drains.atLoss(view, listeners::areSettled, this::abandon), drained -> {
             releaseAfter.accept(drained);
             history.resigned();
@@ -253,6 +261,7 @@ public final class NamespaceElection {
     }
 
     void concludeDrain() {
+        listeners.masterDrain().ifPresent(MasterDrain::end);
         openDrain().ifPresent(Drain::conclude);
     }
 

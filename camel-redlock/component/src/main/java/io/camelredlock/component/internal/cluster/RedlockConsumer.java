@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.cluster;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockEvent;
+import io.camelredlock.component.internal.engine.CoalescingTask;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.camel.Exchange;
@@ -20,7 +21,7 @@ public final class RedlockConsumer extends DefaultConsumer {
 
     private final RedlockEndpoint endpoint;
     private final Function<Runnable, NamespaceWatch> watches;
-    private final CoalescingTask delivery = new CoalescingTask(this::deliver);
+    private final CoalescingTask delivery = new CoalescingTask("deliver a leadership event", this::deliver);
 
     private volatile @Nullable NamespaceWatch watch;
     private volatile @Nullable NamespaceState delivered;

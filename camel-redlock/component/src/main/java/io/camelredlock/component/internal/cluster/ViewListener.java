@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
+import io.camelredlock.component.internal.engine.CoalescingTask;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.cluster.CamelClusterMember;
@@ -20,18 +22,21 @@ final class ViewListener {
     private static final Logger LOG = LoggerFactory.getLogger(ViewListener.class);
 
     private final CamelClusterView view;
-    private final LocalMember local;
+    private final BooleanSupplier silent;
     private final Supplier<Update> updates;
     private final CamelClusterEventListener listener;
-    private final CoalescingTask delivery = new CoalescingTask(this::deliver);
+    private final CoalescingTask delivery = new CoalescingTask("deliver a leadership event", this::deliver);
 
     private volatile boolean removed;
     private @Nullable Update delivered;
     private Map<String, CamelClusterMember> knownMembers = Map.of();
 
     ViewListener(
-            CamelClusterView view, CamelClusterEventListener listener, LocalMember local, Supplier<Update> updates) {
-        this.local = local;
+            CamelClusterView view,
+            CamelClusterEventListener listener,
+            BooleanSupplier silent,
+            Supplier<Update> updates) {
+        this.silent = silent;
         this.updates = updates;
         this.view = view;
         this.listener = listener;
@@ -53,7 +58,7 @@ final class ViewListener {
 
     private void deliver() {
         Update update = updates.get();
-        if (removed || local.isLeaving() || view.getCamelContext().isStopping()) {
+        if (removed || silent.getAsBoolean()) {
             return;
         }
         if (listener instanceof CamelClusterEventListener.Leadership leadership && !update.equals(delivered)) {

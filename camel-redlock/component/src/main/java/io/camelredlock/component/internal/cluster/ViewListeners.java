@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
+import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.routes.FollowerReminders;
+import io.camelredlock.component.internal.routes.MasterDrain;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The listeners of one view. Holds no lock during a callback, so a listener may add or remove listeners there.
@@ -21,6 +26,8 @@ public final class ViewListeners {
     private final List<ViewListener> all = new CopyOnWriteArrayList<>();
     private final AtomicInteger repeats = new AtomicInteger();
 
+    private volatile @Nullable MasterDrain masterDrain;
+
     ViewListeners(AbstractCamelClusterView view, LocalMember member, Supplier<LeaderState> state) {
         this.view = view;
         this.member = member;
@@ -32,8 +39,8 @@ public final class ViewListeners {
      * start.
      */
     public void add(CamelClusterEventListener listener) {
-        ViewListener added =
-                new ViewListener(view, listener, member, () -> new ViewListener.Update(state.get(), repeats.get()));
+        ViewListener added = new ViewListener(
+                view, listener, this::isSilent, () -> new ViewListener.Update(state.get(), repeats.get()));
         if (view.isRunAllowed()) {
             added.delivery().runNow(() -> all.add(added));
         } else {
@@ -55,6 +62,27 @@ public final class ViewListeners {
                 .ifPresent(open -> all.forEach(listener -> listener.delivery().signal(open.listeners())));
     }
 
+    /** Holds all notifications back until the {@code master:} routes have finished their work. */
+    void drainMasterRoutes(BooleanSupplier holdsLease) {
+        MasterDrain drain = new MasterDrain(view, member.engine(), holdsLease, this::lost);
+        if (drain.isRunning()) {
+            masterDrain = drain;
+            drain.start();
+        }
+    }
+
+    Optional<MasterDrain> masterDrain() {
+        return Optional.ofNullable(masterDrain);
+    }
+
+    private boolean isHeldBack() {
+        return masterDrain().filter(MasterDrain::isRunning).isPresent();
+    }
+
+    private boolean isSilent() {
+        return isHeldBack() || member.isLeaving() || view.getCamelContext().isStopping();
+    }
+
     void lost() {
         repeat(); // a running callback reads the view itself, so it may have seen a state other than the recorded one
         member.engineIfOpen().ifPresent(open -> FollowerReminders.schedule(open, this::remindFollower));
@@ -68,7 +96,7 @@ public final class ViewListeners {
 
     /** Whether all listeners have seen all changes and have returned. */
     boolean areSettled() {
-        return all.stream().map(ViewListener::delivery).allMatch(CoalescingTask::isSettled);
+        return !isHeldBack() && all.stream().map(ViewListener::delivery).allMatch(CoalescingTask::isSettled);
     }
 
     private void repeat() {

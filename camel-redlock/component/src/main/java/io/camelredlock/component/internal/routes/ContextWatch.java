@@ -11,6 +11,7 @@ import org.apache.camel.spi.RoutePolicy;
 import org.apache.camel.support.LifecycleStrategySupport;
 import org.apache.camel.support.service.BaseService;
 import org.apache.camel.support.service.ServiceHelper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the life cycle of a context to a cluster service. Camel itself informs the service too late or not at all.
@@ -59,7 +60,16 @@ public final class ContextWatch extends LifecycleStrategySupport {
     }
 
     @Override
+    public void onServiceAdd(CamelContext context, Service added, @Nullable Route route) {
+        if (route != null && added.equals(route.getConsumer()) && NamespaceRoutes.isMaster(route)) {
+            MasterRoute.attachTo(route);
+        }
+    }
+
+    /** Closes the {@code master:} routes first, because they may feed the aggregators of other routes. */
+    @Override
     public void onContextStopping(CamelContext context) {
+        context.getRoutes().forEach(route -> MasterRoute.of(route).ifPresent(MasterRoute::beginStop));
         listener.contextStopping();
     }
 

@@ -57,7 +57,7 @@ public final class IdleRoutes {
         if (!NamespaceRoutes.isMaster(route)) {
             return !isUnscheduled(route.getConsumer());
         }
-        Object delegate = MasterConsumers.delegate(route.getConsumer());
+        Object delegate = MasterRoute.delegateOf(route);
         return delegate == PrivateFields.UNKNOWN
                 || (delegate instanceof StatefulService consumer && consumer.isStarted() && !isUnscheduled(consumer));
     }

@@ -42,6 +42,7 @@ public final class WatchedRoute {
     private final String id;
     private final boolean master;
     private final @Nullable StatefulService consumer;
+    private final @Nullable MasterRoute finishing;
     private final Input input;
     private boolean wasBusy;
 
@@ -51,6 +52,7 @@ public final class WatchedRoute {
         this.id = route.getRouteId();
         this.master = NamespaceRoutes.isMaster(route);
         this.consumer = route.getConsumer() instanceof StatefulService stateful ? stateful : null;
+        this.finishing = MasterRoute.of(route).orElse(null);
         this.input = input;
     }
 
@@ -83,6 +85,9 @@ public final class WatchedRoute {
     }
 
     private int pending() {
+        if (finishing != null) {
+            return finishing.unfinished();
+        }
         return consumer instanceof ShutdownAware aware ? aware.getPendingExchangesSize() : 0;
     }
 
@@ -90,7 +95,7 @@ public final class WatchedRoute {
         if (input == Input.ANY || consumer == null || consumer.isStopped()) {
             return false;
         }
-        if (master && MasterConsumers.isSuspended(consumer)) {
+        if (finishing != null && finishing.isSuspended()) {
             return false;
         }
         return input == Input.STOPPED || !master || !consumer.isStarted();

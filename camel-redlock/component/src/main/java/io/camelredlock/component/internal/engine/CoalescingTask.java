@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.cluster;
+package io.camelredlock.component.internal.engine;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -10,24 +10,27 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a task after each signal, one run at a time. Signals that arrive during a run cause one more run. Thread-safe.
  */
-final class CoalescingTask {
+public final class CoalescingTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoalescingTask.class);
 
+    private final String action;
     private final Runnable task;
     private final AtomicInteger signals = new AtomicInteger();
 
-    CoalescingTask(Runnable task) {
+    /** The log names the action if the task fails. */
+    public CoalescingTask(String action, Runnable task) {
+        this.action = action;
         this.task = task;
     }
 
     /** Whether the task is neither running nor due. */
-    boolean isSettled() {
+    public boolean isSettled() {
         return signals.get() == 0;
     }
 
     /** Requests a run, unless the executor is closed. A later signal may use another executor. */
-    void signal(Executor executor) {
+    public void signal(Executor executor) {
         if (signals.getAndIncrement() == 0) {
             try {
                 executor.execute(this::catchUp);
@@ -38,7 +41,7 @@ final class CoalescingTask {
     }
 
     /** Makes the first run on the caller's thread. {@code register} lets other threads signal from then on. */
-    void runNow(Runnable register) {
+    public void runNow(Runnable register) {
         signals.incrementAndGet();
         register.run();
         catchUp();
@@ -50,7 +53,7 @@ final class CoalescingTask {
             try {
                 task.run();
             } catch (RuntimeException | Error failure) {
-                LOG.warn("Failed to deliver a leadership event; later events are not affected", failure);
+                LOG.warn("Failed to {}; later runs are not affected", action, failure);
             }
             missed = signals.addAndGet(-missed);
         }
