@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.IdleWatch;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
 import io.camelredlock.component.internal.lock.LossGuard;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.WireProtocol;
 import java.util.Map;
@@ -98,6 +99,19 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
     @Override
     protected void doShutdown() throws Exception {
         views.shutdown();
+    }
+
+    /**
+     * Returns the engine of this service, for locks and elections in Java code. The service owns it: do not close it,
+     * and ask again after the context has restarted.
+     *
+     * @throws IllegalStateException if the service has not been added to a context, or that context has stopped
+     */
+    public Redlock redlock() {
+        if (isShutdown()) {
+            throw new IllegalStateException("RedlockClusterService is shut down: start it, or its context");
+        }
+        return views.member().engine().redlock();
     }
 
     ClusterViews views() {

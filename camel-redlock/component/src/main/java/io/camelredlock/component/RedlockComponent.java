@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockFailures;
 import io.camelredlock.component.internal.lock.LossGuard;
 import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.core.Redlock;
 import java.util.Map;
 import org.apache.camel.Endpoint;
 import org.apache.camel.SSLContextParametersAware;
@@ -77,6 +78,19 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
         engine.close();
         super.doStop();
+    }
+
+    /**
+     * Returns the engine that the endpoints use, for locks in Java code. The component or its cluster service owns it:
+     * do not close it, and ask again after a restart.
+     *
+     * @throws IllegalStateException if the component is not started
+     */
+    public Redlock redlock() {
+        if (!isRunAllowed()) {
+            throw new IllegalStateException("the redlock component is not started: start it, or its context");
+        }
+        return engine.get().redlock();
     }
 
     ComponentLocks locks() {
