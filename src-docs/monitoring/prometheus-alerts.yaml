@@ -50,6 +50,13 @@ groups:
         annotations:
           summary: "Leases were lost: {{ $labels.reason }}"
           description: Work may have continued without its lease. Make sure that the systems it writes to check the fencing token.
+      - alert: RedlockAttemptsGaveUp
+        expr: sum by (service, cause) (increase(redlock_takeover_pending_total[5m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Callers gave up before a takeover wait: {{ $labels.cause }}"
+          description: Their work did not run. Give such steps a timeout that is longer than the wait.
       - alert: RedlockExtensionsFail
         expr: sum by (instance, service) (rate(redlock_rounds_seconds_count{verb="extend", result="no_quorum"}[5m])) > 0
         for: 2m

@@ -19,17 +19,33 @@ public final class ManagedRedlockComponent {
 
     @ManagedAttribute(description = "The id of this member")
     public String getMemberId() {
-        return report.get().member();
+        return report.get().engine().member();
     }
 
     @ManagedAttribute(description = "Whether enough nodes vote now")
     public boolean isQuorum() {
-        return report.get().quorum();
+        return report.get().engine().quorum();
     }
 
     @ManagedAttribute(description = "The state of each node: ok, or the reason why it does not vote")
     public Map<String, String> getNodes() {
-        return report.get().nodes();
+        return report.get().engine().nodes();
+    }
+
+    @ManagedAttribute(description = "Why a new holder has to wait now, and for how long; empty if none has to")
+    public String getTakeoverWait() {
+        return report.get().engine().waitMessage();
+    }
+
+    @ManagedAttribute(description = "How long every new holder has to wait now, in ms")
+    public long getTakeoverWaitMillis() {
+        return report.get().engine().waitMillis();
+    }
+
+    @ManagedAttribute(
+            description = "The number of callers that gave up, because a takeover wait exceeded their timeout")
+    public long getTakeoverPending() {
+        return report.get().engine().takeoverPending();
     }
 
     @ManagedAttribute(description = "The number of held locks")

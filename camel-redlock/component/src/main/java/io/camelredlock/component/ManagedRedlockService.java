@@ -20,7 +20,7 @@ public final class ManagedRedlockService {
 
     @ManagedAttribute(description = "The id of this member")
     public String getMemberId() {
-        return service.report().member();
+        return service.report().engine().member();
     }
 
     @ManagedAttribute(description = "The state of the service")
@@ -30,7 +30,7 @@ public final class ManagedRedlockService {
 
     @ManagedAttribute(description = "Whether enough nodes vote now")
     public boolean isQuorum() {
-        return service.report().quorum();
+        return service.report().engine().quorum();
     }
 
     @ManagedAttribute(description = "Whether the context is about to stop")
@@ -40,7 +40,23 @@ public final class ManagedRedlockService {
 
     @ManagedAttribute(description = "The state of each node: ok, or the reason why it does not vote")
     public Map<String, String> getNodes() {
-        return service.report().nodes();
+        return service.report().engine().nodes();
+    }
+
+    @ManagedAttribute(description = "Why a new holder has to wait now, and for how long; empty if none has to")
+    public String getTakeoverWait() {
+        return service.report().engine().waitMessage();
+    }
+
+    @ManagedAttribute(description = "How long every new holder has to wait now, in ms")
+    public long getTakeoverWaitMillis() {
+        return service.report().engine().waitMillis();
+    }
+
+    @ManagedAttribute(
+            description = "The number of callers that gave up, because a takeover wait exceeded their timeout")
+    public long getTakeoverPending() {
+        return service.report().engine().takeoverPending();
     }
 
     @ManagedAttribute(description = "All namespaces that this member has used")

@@ -51,7 +51,7 @@ final class EngineAccessIT {
     }
 
     @Test
-    void aComponentWithoutAServiceHandsOutItsOwnEngine(RedisNodes nodes) {
+    void aComponentWithoutAServiceHandsOutItsOwnEngine(RedisNodes nodes) throws Exception {
         component().getConfiguration().setNodes(nodes.addresses());
         context.start();
 
@@ -85,10 +85,10 @@ final class EngineAccessIT {
         }
     }
 
-    private void assertExcludesRoutes() {
+    private void assertExcludesRoutes() throws InterruptedException {
         Redlock redlock =
                 context.getComponent("redlock", RedlockComponent.class).redlock();
-        try (Lease lease = redlock.acquire("report").orElseThrow()) {
+        try (Lease lease = redlock.acquire(redlock.request("report")).orElseThrow()) {
             assertThat(lease.isValid()).isTrue();
             assertThat(routeAcquires()).isFalse();
         }

@@ -66,7 +66,7 @@ final class RedlockComponentTest {
         });
         context.start();
 
-        assertThat(component.engine().get().nodes()).containsOnlyKeys(NOBODY);
+        assertThat(component.redlock().nodeConditions()).containsOnlyKeys(NOBODY);
     }
 
     @Test

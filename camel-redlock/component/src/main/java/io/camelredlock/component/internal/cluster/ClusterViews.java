@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.monitor.EngineState;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.ServiceReport;
 import io.camelredlock.component.internal.routes.ContextWatch;
@@ -126,19 +127,12 @@ public final class ClusterViews implements ContextWatch.Listener {
     }
 
     public ServiceReport report() {
-        Optional<CamelEngine> engine = member.engineIfOpen();
         List<NamespaceReport> namespaces = elections.values().stream()
                 .map(NamespaceElection::report)
                 .sorted(Comparator.comparing(NamespaceReport::namespace))
                 .toList();
-        return new ServiceReport(
-                member.label(),
-                member.id(),
-                member.isLeaving(),
-                engine.filter(open -> open.redlock().hasQuorum()).isPresent(),
-                engine.map(CamelEngine::nodes).orElse(Map.of()),
-                member.members(),
-                namespaces);
+        EngineState engine = member.monitor().state().orElseGet(() -> EngineState.closed(member.id()));
+        return new ServiceReport(member.label(), engine, member.isLeaving(), member.members(), namespaces);
     }
 
     private void startWatches(CamelEngine engine) {

@@ -2,14 +2,11 @@
 package io.camelredlock.component.internal.engine;
 
 import io.camelredlock.core.Metrics;
-import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.jedis.JedisRedlock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -84,15 +81,6 @@ public final class CamelEngine {
         return redlock;
     }
 
-    /** The state of each node, for operators. */
-    public Map<String, String> nodes() {
-        Map<String, String> nodes = new LinkedHashMap<>();
-        for (NodeReport node : redlock.nodes()) {
-            nodes.put(node.name(), node.condition() + (node.remark().isEmpty() ? "" : ", but " + node.remark()));
-        }
-        return nodes;
-    }
-
     public String memberId() {
         return redlock.options().memberId();
     }
@@ -137,7 +125,7 @@ public final class CamelEngine {
                 timers.scheduleWithFixedDelay(logged, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Releases all leases, waiting at most nodeTimeout, and disconnects. */
+    /** Releases all leases and disconnects, which blocks as {@link Redlock#close} does. Then ends the threads. */
     public void close() {
         redlock.close();
         pools.forEach(threads::shutdown);

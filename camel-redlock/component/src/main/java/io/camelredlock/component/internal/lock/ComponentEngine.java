@@ -11,7 +11,7 @@ import io.camelredlock.component.internal.engine.EngineOptions;
 import io.camelredlock.component.internal.engine.SharedOptions;
 import io.camelredlock.component.internal.monitor.ComponentReport;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
-import io.camelredlock.core.Redlock;
+import io.camelredlock.component.internal.monitor.EngineState;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -77,9 +77,8 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
     }
 
     private ComponentReport report(CamelEngine engine) {
-        Redlock redlock = engine.redlock();
-        return new ComponentReport(
-                engine.memberId(), redlock.hasQuorum(), engine.nodes(), locks.held(), redlock.waiters());
+        EngineState state = monitor.state().orElseGet(() -> EngineState.closed(engine.memberId()));
+        return new ComponentReport(state, locks.held(), engine.redlock().waiters());
     }
 
     /** Leaves a shared engine open. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -10,15 +9,11 @@ import java.util.Map;
  * @param held the number of held locks
  * @param waiting the number of running acquisitions
  */
-public record ComponentReport(String member, boolean quorum, Map<String, String> nodes, int held, int waiting)
-        implements EngineReport {
+public record ComponentReport(EngineState engine, int held, int waiting) implements EngineReport {
 
     @Override
     public Map<String, Object> asMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("member", member);
-        map.put("quorum", quorum);
-        map.put("nodes", nodes);
+        Map<String, Object> map = engine.asMap();
         map.put("held", held);
         map.put("waiting", waiting);
         return map;
@@ -27,7 +22,6 @@ public record ComponentReport(String member, boolean quorum, Map<String, String>
     /** Omits the component's name, which only the context knows. */
     @Override
     public String toString() {
-        return "member " + member + (quorum ? ", quorum" : ", NO QUORUM") + ", locks held " + held + ", waited for "
-                + waiting + "\n" + nodeLines();
+        return engine.describe(", locks held " + held + ", waited for " + waiting);
     }
 }

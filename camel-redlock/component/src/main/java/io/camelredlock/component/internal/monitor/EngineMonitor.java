@@ -4,7 +4,6 @@ package io.camelredlock.component.internal.monitor;
 import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.EngineOptions;
-import io.camelredlock.core.Metrics;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
@@ -41,8 +40,8 @@ public final class EngineMonitor {
         CamelContext context = owner.getCamelContext();
         boolean hasMicrometer =
                 context.getClassResolver().resolveClass("io.micrometer.core.instrument.MeterRegistry") != null;
-        Meters meters = hasMicrometer ? MicrometerMeters.in(context, label) : Meters.NONE;
-        CamelEngine engine = new CamelEngine(owner, options, meters == Meters.NONE ? Metrics.NONE : meters);
+        Meters meters = hasMicrometer ? MicrometerMeters.in(context, label) : new Meters();
+        CamelEngine engine = new CamelEngine(owner, options, meters);
         meters.watch(engine.redlock());
         QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
         running = new Running(engine, meters, quorum);
@@ -65,9 +64,16 @@ public final class EngineMonitor {
         mbeans.register(owner.getCamelContext(), mbean, keys);
     }
 
+    /** Empty unless the engine is open. */
+    public Optional<EngineState> state() {
+        return Optional.ofNullable(running)
+                .map(open ->
+                        EngineState.of(open.engine().redlock(), open.meters().pending()));
+    }
+
     public Meters meters() {
         Running open = running;
-        return open == null ? Meters.NONE : open.meters();
+        return open == null ? new Meters() : open.meters();
     }
 
     /** Delivers events to Camel's event notifiers in order, on another thread, because a notifier may block. */

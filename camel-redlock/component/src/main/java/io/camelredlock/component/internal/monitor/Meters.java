@@ -3,20 +3,44 @@ package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.TakeoverCause;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
-/** The meters of one engine, independent of Micrometer, which may be absent. Thread-safe. */
-public interface Meters extends Metrics {
+/** The meters of one engine that need no Micrometer, which may be absent. Thread-safe. */
+public class Meters implements Metrics {
 
-    Meters NONE = new Meters() {};
+    private final Map<TakeoverCause, Long> pending = new ConcurrentHashMap<>();
+
+    Meters() {}
+
+    @Override
+    public void takeoverPending(TakeoverCause cause) {
+        pending.merge(cause, 1L, Long::sum);
+    }
+
+    long pending(TakeoverCause cause) {
+        return pending.getOrDefault(cause, 0L);
+    }
+
+    long pending() {
+        return pending.values().stream().mapToLong(Long::longValue).sum();
+    }
 
     /** Registers the gauges of the engine. */
-    default void watch(Redlock redlock) {}
+    void watch(Redlock redlock) {}
 
     /** Registers the meters of a namespace. */
-    default void watch(String namespace, BooleanSupplier leads, IntSupplier transitions) {}
+    public void watch(String namespace, BooleanSupplier leads, IntSupplier transitions) {}
 
     /** Removes all meters from the registry. */
-    default void close() {}
+    void close() {}
+
+    /** The spelling of a constant in tags and details. */
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
 }

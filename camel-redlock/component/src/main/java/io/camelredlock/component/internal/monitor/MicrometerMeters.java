@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.micrometer.core.instrument.Counter;
@@ -16,7 +17,6 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Micrometer is on the class path.
  */
 @SuppressWarnings("EnumOrdinal") // the lists are built from values()
-final class MicrometerMeters implements Meters {
+final class MicrometerMeters extends Meters {
 
     /** The bean name that camel-micrometer uses too. */
     private static final String WELL_KNOWN = "metricsRegistry";
@@ -44,6 +45,8 @@ final class MicrometerMeters implements Meters {
     private static final String VOTES = "Votes, from the first message of the round to the vote";
 
     private static final String WAITS = "Time that new holders waited for a previous holder to expire";
+    private static final String REMAINING = "Time that every new holder has to wait now";
+    private static final String PENDING = "Callers that gave up, because a takeover wait exceeded their timeout";
 
     private final MeterRegistry registry;
     private final Tags tags;
@@ -68,7 +71,7 @@ final class MicrometerMeters implements Meters {
     static Meters in(CamelContext context, String service) {
         MeterRegistry registry = registryOf(context);
         return registry == null
-                ? NONE
+                ? new Meters()
                 : new MicrometerMeters(registry, Tags.of("context", context.getName(), "service", service));
     }
 
@@ -105,7 +108,7 @@ final class MicrometerMeters implements Meters {
     }
 
     @Override
-    public void watch(Redlock redlock) {
+    void watch(Redlock redlock) {
         redlock.nodeConditions().keySet().forEach(this::timersOf);
         Supplier<Collection<String>> states = () -> redlock.nodeConditions().values();
         gauge("leases", "Leases held now, including leaderships", tags, redlock::leases);
@@ -113,26 +116,42 @@ final class MicrometerMeters implements Meters {
         gauge("nodes", "Configured nodes", tags, () -> states.get().size());
         gauge("nodes.voting", "Nodes that vote now", tags, () -> Collections.frequency(states.get(), "ok"));
         gauge("quorum", "1 if enough nodes vote now", tags, () -> redlock.hasQuorum() ? 1 : 0);
+        for (TakeoverCause cause : TakeoverCause.values()) {
+            Tags ofCause = tags.and("cause", word(cause));
+            gauge("takeover.remaining.seconds", REMAINING, ofCause, () -> remainingSeconds(redlock, cause));
+            counter("takeover.pending", PENDING, ofCause, () -> pending(cause));
+        }
+    }
+
+    private static double remainingSeconds(Redlock redlock, TakeoverCause cause) {
+        return redlock.takeoverDelay()
+                .filter(due -> due.everyLock() && due.cause() == cause)
+                .map(due -> due.remaining().toMillis() / 1e3)
+                .orElse(0.0);
     }
 
     @Override
     public void watch(String namespace, BooleanSupplier leads, IntSupplier transitions) {
         Tags ofView = tags.and("namespace", namespace);
         gauge("leader", "1 if this member leads the namespace", ofView, () -> leads.getAsBoolean() ? 1 : 0);
-        // Micrometer references the source weakly, so it must be an object that lives as long as the engine.
-        meters.add(FunctionCounter.builder("redlock.transitions", this, source -> transitions.getAsInt())
-                .description("How often this member gained or lost the namespace")
-                .tags(ofView)
-                .register(registry));
+        counter("transitions", "How often this member gained or lost the namespace", ofView, transitions::getAsInt);
     }
 
     @Override
-    public void close() {
+    void close() {
         meters.forEach(registry::remove);
     }
 
     private void gauge(String name, String description, Tags labels, Supplier<Number> value) {
         meters.add(Gauge.builder("redlock." + name, value)
+                .description(description)
+                .tags(labels)
+                .register(registry));
+    }
+
+    private void counter(String name, String description, Tags labels, LongSupplier count) {
+        // Micrometer references the source weakly, so it must be an object that lives as long as the engine.
+        meters.add(FunctionCounter.builder("redlock." + name, this, source -> (double) count.getAsLong())
                 .description(description)
                 .tags(labels)
                 .register(registry));
@@ -168,9 +187,5 @@ final class MicrometerMeters implements Meters {
                 .register(registry);
         meters.add(counter);
         return counter;
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

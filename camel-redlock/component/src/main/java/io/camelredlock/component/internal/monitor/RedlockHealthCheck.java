@@ -9,6 +9,7 @@ import org.apache.camel.impl.health.AbstractHealthCheck;
 
 /**
  * Reports DOWN after one ttl without a quorum, and while the context stops. Leaders and followers are equally healthy.
+ * A takeover wait leaves it UP, because it ends by itself and all members share it.
  */
 final class RedlockHealthCheck extends AbstractHealthCheck {
 
@@ -40,6 +41,9 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
     protected void doCall(HealthCheckResultBuilder builder, Map<String, Object> options) {
         EngineReport report = reports.get();
         builder.details(report.asMap()).up();
+        if (report.engine().waitMillis() > 0) {
+            builder.message(report.engine().waitMessage());
+        }
         if (HealthCheckMode.parse(mode.get()) == HealthCheckMode.detailsOnly) {
             return;
         }
@@ -49,7 +53,8 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
         if (report.leaving()) {
             builder.message("the context is about to stop").state(failed);
         } else if (quorumMissing.getAsBoolean()) {
-            builder.message("no quorum of nodes, so this member can hold no lock or leadership: " + report.nodes())
+            builder.message("no quorum of nodes, so this member can hold no lock or leadership: "
+                            + report.engine().nodes())
                     .state(failed);
         }
     }

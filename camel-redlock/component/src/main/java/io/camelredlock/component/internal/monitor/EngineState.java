@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import io.camelredlock.core.NodeReport;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.TakeoverDelay;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A snapshot of an engine, for operators. Contains no secrets.
+ *
+ * @param nodes the state of each node: {@code ok}, or the reason why it does not vote
+ * @param takeoverWait the wait of a lock that is requested now, if any
+ * @param takeoverPending how many callers gave up because such a wait was longer than their timeout
+ */
+public record EngineState(
+        String member,
+        boolean quorum,
+        Map<String, String> nodes,
+        Optional<TakeoverDelay> takeoverWait,
+        long takeoverPending) {
+
+    static EngineState of(Redlock redlock, long takeoverPending) {
+        Map<String, String> nodes = new LinkedHashMap<>();
+        for (NodeReport node : redlock.nodes()) {
+            nodes.put(node.name(), node.condition() + (node.remark().isEmpty() ? "" : ", but " + node.remark()));
+        }
+        return new EngineState(
+                redlock.options().memberId(), redlock.hasQuorum(), nodes, redlock.takeoverDelay(), takeoverPending);
+    }
+
+    /** The state of an engine that is not open. */
+    public static EngineState closed(String member) {
+        return new EngineState(member, false, Map.of(), Optional.empty(), 0);
+    }
+
+    /** What happened, and which option shortens the wait; empty if no wait is due. */
+    public String waitMessage() {
+        return takeoverWait.map(TakeoverDelay::message).orElse("");
+    }
+
+    /** How long every new holder waits now. */
+    public long waitMillis() {
+        return takeoverWait
+                .filter(TakeoverDelay::everyLock)
+                .map(due -> due.remaining().toMillis())
+                .orElse(0L);
+    }
+
+    Map<String, Object> asMap() {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("member", member);
+        map.put("quorum", quorum);
+        map.put("nodes", nodes);
+        takeoverWait.ifPresent(due -> map.put("takeoverWait", asMap(due)));
+        map.put("takeoverPending", takeoverPending);
+        return map;
+    }
+
+    private static Map<String, Object> asMap(TakeoverDelay due) {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("cause", Meters.word(due.cause()));
+        map.put("remainingMillis", due.remaining().toMillis());
+        map.put("everyLock", due.everyLock());
+        map.put("message", due.message());
+        return map;
+    }
+
+    /** Describes the engine in several lines. The owner adds its own state to the first. */
+    String describe(String owner) {
+        StringBuilder text =
+                new StringBuilder("member " + member + (quorum ? ", quorum" : ", NO QUORUM") + owner + "\n");
+        nodes.forEach((node, state) -> text.append("  node " + node + ": " + state + "\n"));
+        takeoverWait.ifPresent(due -> text.append("  takeover wait: " + due.message() + "\n"));
+        if (takeoverPending > 0) {
+            text.append("  attempts that gave up before a takeover wait: " + takeoverPending + "\n");
+        }
+        return text.toString();
+    }
+}
