@@ -27,7 +27,8 @@ public final class HandoverRefusedException extends RuntimeCamelException {
 
     private final Reason reason;
 
-    HandoverRefusedException(Reason reason, String message, @Nullable Throwable cause) {
+    /** Creates the exception, whose message begins with the reason. */
+    public HandoverRefusedException(Reason reason, String message, @Nullable Throwable cause) {
         super("lease not adopted, " + reason + ": " + message, cause);
         this.reason = reason;
     }

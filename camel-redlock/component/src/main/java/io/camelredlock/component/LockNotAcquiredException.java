@@ -12,7 +12,8 @@ public final class LockNotAcquiredException extends CamelException {
 
     private final List<String> resources;
 
-    LockNotAcquiredException(List<String> resources, Optional<String> holder) {
+    /** Creates the exception. The holder describes an exchange of this context that has the lock, if any. */
+    public LockNotAcquiredException(List<String> resources, Optional<String> holder) {
         super("lock " + resources + " not acquired: another holder kept it for the whole timeout"
                 + holder.map(known -> ", now " + known).orElse("")
                 + ". Raise timeout, retry the exchange later, or set failIfNotAcquired=false");

@@ -11,7 +11,8 @@ public final class LockNotHeldException extends CamelException {
 
     private final List<String> resources;
 
-    LockNotHeldException(List<String> resources, boolean copy) {
+    /** Creates the exception; {@code copy} says whether the exchange is a copy of the holder. */
+    public LockNotHeldException(List<String> resources, boolean copy) {
         super("this exchange does not hold lock " + resources
                 + (copy ? ": it is a copy, and only the original may extend or release the lock" : ""));
         this.resources = List.copyOf(resources);

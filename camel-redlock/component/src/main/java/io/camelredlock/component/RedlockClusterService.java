@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.IdleWatch;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
 import io.camelredlock.component.internal.lock.LossGuard;
+import io.camelredlock.component.internal.options.BeanOptions;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.WireProtocol;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 public class RedlockClusterService extends AbstractCamelClusterService<RedlockClusterView>
         implements CamelPreemptiveClusterService, ServiceSettings {
 
+    private static final BeanOptions OPTIONS = new BeanOptions(RedlockClusterService.class);
+
     @Metadata(
             description = "Whether to use the global TLS settings of Camel if sslContextParameters is not set.",
             label = "security",
@@ -53,8 +56,8 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
 
     private final RedlockConfiguration configuration = new RedlockConfiguration();
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
-    private final ClusterViews views =
-            new ClusterViews(this, RedlockClusterEvent::new, ManagedRedlockService::new, ManagedRedlockView::new);
+    private final ClusterViews views = new ClusterViews(
+            this, this::currentOptions, RedlockClusterEvent::new, ManagedRedlockService::new, ManagedRedlockView::new);
 
     /** Returns the one view of a namespace and joins its election. */
     @Override
@@ -114,6 +117,11 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
         return views.member().engine().redlock();
     }
 
+    /** Reads the options of the engine through the getters, which a subclass may override. */
+    RedlockConfiguration currentOptions() {
+        return OPTIONS.configurationOf(this);
+    }
+
     ClusterViews views() {
         return views;
     }
@@ -130,7 +138,7 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
         this.attributes.putAll(attributes);
     }
 
-    @Override
+    /** Returns the options of the engine. Changes to the returned object configure the service. */
     public RedlockConfiguration getConfiguration() {
         return configuration;
     }

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.engine.ComponentOptions;
-import io.camelredlock.component.internal.engine.OptionConfigurer;
-import io.camelredlock.component.internal.lock.ComponentEngine;
 import io.camelredlock.component.internal.lock.ComponentLocks;
-import io.camelredlock.component.internal.lock.LockFailures;
 import io.camelredlock.component.internal.lock.LossGuard;
-import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.options.ComponentOptions;
+import io.camelredlock.component.internal.options.OptionConfigurer;
 import io.camelredlock.core.Redlock;
 import java.util.Map;
 import org.apache.camel.Endpoint;
@@ -28,12 +25,8 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     private static final PropertyConfigurer ENDPOINT_OPTIONS = new OptionConfigurer(new RedlockEndpointConfigurer());
 
-    private final PropertyConfigurer options = new ComponentOptions();
-    private final ComponentEngine engine = new ComponentEngine(
-            this,
-            RedlockClusterService::views,
-            ManagedRedlockComponent::new,
-            new LockFailures(LockNotAcquiredException::new, LockNotHeldException::new, HandoverRefusedException::new));
+    private final PropertyConfigurer options = new ComponentOptions(new RedlockComponentConfigurer());
+    private final ComponentEngine engine = new ComponentEngine(this);
 
     @Metadata(
             description =
@@ -52,7 +45,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     @Override
     protected Endpoint createEndpoint(String uri, String remaining, Map<String, Object> parameters) throws Exception {
-        RedlockEndpoint endpoint = new RedlockEndpoint(uri, this, ResourceNames.ofUri(uri));
+        RedlockEndpoint endpoint = new RedlockEndpoint(uri, this, engine.locks(), engine::watch);
         setProperties(endpoint, parameters);
         return endpoint;
     }

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.cluster.NamespaceWatch;
 import io.camelredlock.component.internal.cluster.RedlockConsumer;
+import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockSettings;
 import io.camelredlock.component.internal.lock.RedlockProducer;
+import io.camelredlock.component.internal.lock.ResourceNames;
+import java.util.function.BiFunction;
 import org.apache.camel.AsyncEndpoint;
 import org.apache.camel.Category;
+import org.apache.camel.Component;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.Producer;
@@ -118,23 +123,28 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
             defaultValue = "true")
     private boolean initialEvent = true;
 
-    private final RedlockComponent component;
+    private final ComponentLocks locks;
+    private final BiFunction<String, Runnable, NamespaceWatch> watches;
 
-    RedlockEndpoint(String uri, RedlockComponent component, String resource) {
+    RedlockEndpoint(
+            String uri,
+            Component component,
+            ComponentLocks locks,
+            BiFunction<String, Runnable, NamespaceWatch> watches) {
         super(uri, component);
-        this.component = component;
-        this.resource = resource;
+        this.locks = locks;
+        this.watches = watches;
+        this.resource = ResourceNames.ofUri(uri);
     }
 
     @Override
     public Producer createProducer() {
-        return new RedlockProducer(this, component.locks());
+        return new RedlockProducer(this, locks);
     }
 
     @Override
     public Consumer createConsumer(Processor processor) throws Exception {
-        RedlockConsumer consumer = new RedlockConsumer(
-                this, processor, changed -> component.engine().watch(resource, changed));
+        RedlockConsumer consumer = new RedlockConsumer(this, processor, changed -> watches.apply(resource, changed));
         configureConsumer(consumer);
         return consumer;
     }

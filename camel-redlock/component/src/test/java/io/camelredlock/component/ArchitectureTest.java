@@ -43,10 +43,13 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
-            "io.camelredlock.component", List.of("engine", "routes", "monitor", "cluster", "lock"));
+            "io.camelredlock.component", List.of("options", "engine", "routes", "monitor", "cluster", "lock"));
 
     @ArchTest
     static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.component");
+
+    @ArchTest
+    static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
 
     @ArchTest
     static final ArchRule HEADER_CONSTANTS_ARE_OURS_AND_DOCUMENTED = fields().that()

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.engine.EngineOptions;
+import io.camelredlock.component.internal.options.EngineOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

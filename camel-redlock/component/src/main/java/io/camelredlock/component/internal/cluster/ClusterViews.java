@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.EngineState;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.ServiceStatus;
@@ -38,6 +40,7 @@ public final class ClusterViews implements ContextWatch.Listener {
     /** The factories reach the hidden constructors of public types. */
     public ClusterViews(
             ServiceSettings service,
+            Supplier<RedlockConfiguration> options,
             LocalMember.EventFactory events,
             Function<ClusterViews, Object> serviceMBean,
             Function<NamespaceElection, Object> viewMBean) {
@@ -45,7 +48,7 @@ public final class ClusterViews implements ContextWatch.Listener {
         this.serviceMBean = serviceMBean;
         this.viewMBean = viewMBean;
         this.contextWatch = new ContextWatch(service, this);
-        this.member = new LocalMember(service, events, this::startWatches, this::membersChanged);
+        this.member = new LocalMember(service, options, events, this::startWatches, this::membersChanged);
     }
 
     public LocalMember member() {

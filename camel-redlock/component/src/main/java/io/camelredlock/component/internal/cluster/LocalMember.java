@@ -3,15 +3,16 @@ package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.RedlockClusterEvent;
 import io.camelredlock.component.RedlockClusterEvent.Kind;
-import io.camelredlock.component.internal.engine.BeanOptions;
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.engine.EngineOptions;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.options.EngineOptions;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.camel.cluster.CamelClusterService;
 import org.apache.camel.spi.CamelEvent;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public final class LocalMember {
     }
 
     private final ServiceSettings service;
+    private final Supplier<RedlockConfiguration> options;
     private final EventFactory events;
     private final Consumer<CamelEngine> onOpen;
     private final EngineMonitor monitor;
@@ -38,8 +40,14 @@ public final class LocalMember {
     private volatile boolean leaving;
     private volatile String label = "redlock";
 
-    LocalMember(ServiceSettings service, EventFactory events, Consumer<CamelEngine> onOpen, Runnable onMembersChanged) {
+    LocalMember(
+            ServiceSettings service,
+            Supplier<RedlockConfiguration> options,
+            EventFactory events,
+            Consumer<CamelEngine> onOpen,
+            Runnable onMembersChanged) {
         this.service = service;
+        this.options = options;
         this.events = events;
         this.onOpen = onOpen;
         this.monitor = new EngineMonitor(service);
@@ -52,7 +60,7 @@ public final class LocalMember {
     /** Rejects invalid options before any traffic. Camel calls this again at each restart. */
     void init(Set<String> usedLabels) {
         if (engine == null) {
-            EngineOptions unused = options();
+            EngineOptions.of(options, service);
         }
         String name = service.getId() == null ? "redlock" : service.getId();
         String free = name;
@@ -62,10 +70,6 @@ public final class LocalMember {
         label = free;
         leaving = false;
         initialized = true;
-    }
-
-    private EngineOptions options() {
-        return EngineOptions.of(() -> BeanOptions.configurationOf(service), service);
     }
 
     /** Returns the engine, and opens it first if necessary. */
@@ -85,7 +89,7 @@ public final class LocalMember {
         CamelEngine open = engine;
         if (open == null) {
             // Spring Boot sets the global TLS settings after init, so read the options again.
-            open = monitor.open(options(), label, (kind, nodes) -> publish(kind, null, nodes));
+            open = monitor.open(EngineOptions.of(options, service), label, (kind, nodes) -> publish(kind, null, nodes));
             engine = open;
             onOpen.accept(open);
         }
@@ -119,7 +123,7 @@ public final class LocalMember {
         CamelEngine open = engine;
         return open != null
                 ? open.memberId()
-                : Objects.requireNonNullElse(service.getConfiguration().getMemberId(), "not started");
+                : Objects.requireNonNullElse(options.get().getMemberId(), "not started");
     }
 
     public Set<String> members() {

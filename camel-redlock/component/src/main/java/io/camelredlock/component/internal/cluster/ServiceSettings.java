@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
-import io.camelredlock.component.RedlockConfiguration;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.StatefulService;
 import org.apache.camel.cluster.CamelClusterService;
 
 /** The cluster service and its options, as the classes of this package need it. */
 public interface ServiceSettings extends CamelClusterService, StatefulService, SSLContextParametersAware {
-
-    /** Returns the options of the engine. Changes to the returned object configure the service. */
-    RedlockConfiguration getConfiguration();
 
     String getHealthCheckMode();
 

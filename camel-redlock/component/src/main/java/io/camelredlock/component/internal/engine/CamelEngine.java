@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import io.camelredlock.component.internal.options.EngineOptions;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.jedis.JedisRedlock;

@@ -34,20 +34,14 @@ public final class ComponentLocks {
 
     private final Supplier<CamelEngine> engine;
     private final BooleanSupplier started;
-    private final LockFailures failures;
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     private final Map<Lease, ExchangeLock> held = new ConcurrentHashMap<>();
 
     private final AtomicLong made = new AtomicLong();
 
-    ComponentLocks(Supplier<CamelEngine> engine, BooleanSupplier started, LockFailures failures) {
+    public ComponentLocks(Supplier<CamelEngine> engine, BooleanSupplier started) {
         this.started = started;
         this.engine = engine;
-        this.failures = failures;
-    }
-
-    LockFailures failures() {
-        return failures;
     }
 
     /** The executor on which a step receives its result. */
@@ -125,7 +119,7 @@ public final class ComponentLocks {
     }
 
     /** Cancels all waits. Held locks are left to expire, because work may still run under them. */
-    void stop() {
+    public void stop() {
         waiting.forEach(acquiring -> acquiring.cancel(true));
         List<List<String>> inUse = held.values().stream()
                 .filter(lock -> !lock.isEnded())

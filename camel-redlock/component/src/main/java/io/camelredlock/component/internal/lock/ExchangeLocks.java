@@ -145,7 +145,7 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
         Optional<ExchangeLock> found = find(resources, exchange, locks);
         if (found.isEmpty()) {
             boolean copy = all(exchange).stream().anyMatch(lock -> lock.covers(resources));
-            throw locks.failures().notHeld().apply(resources, copy);
+            throw new LockNotHeldException(resources, copy);
         }
         return found.get();
     }

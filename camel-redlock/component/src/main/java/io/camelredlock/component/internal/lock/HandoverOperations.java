@@ -65,7 +65,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         String text = message.getExchange().getContext().getTypeConverter().convertTo(String.class, carried);
         if (text == null || text.isBlank()) {
             String place = header.isEmpty() ? "the body" : "header " + header;
-            throw refusal(Reason.MISSING, "there is no hand-over string in " + place, null);
+            throw new HandoverRefusedException(Reason.MISSING, "there is no hand-over string in " + place, null);
         }
         return text;
     }
@@ -78,7 +78,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
                 return holdingAs(call, handed);
             });
         } catch (IllegalArgumentException refused) {
-            throw refusal(
+            throw new HandoverRefusedException(
                     read.get() ? Reason.FOREIGN : Reason.UNREADABLE, String.valueOf(refused.getMessage()), refused);
         }
     }
@@ -86,7 +86,8 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     private LeaseRequest holdingAs(LockCall call, LeaseRequest handed) {
         List<Resource> named = call.resources().stream().map(Resource::lock).toList();
         if (!handed.resources().containsAll(named)) {
-            throw refusal(Reason.OTHER_RESOURCE, "it holds " + handed.resources() + ", not " + named, null);
+            throw new HandoverRefusedException(
+                    Reason.OTHER_RESOURCE, "it holds " + handed.resources() + ", not " + named, null);
         }
         LeaseRequest request = call.request(locks.redlock(), settings);
         return handed.autoExtend(request.autoExtend())
@@ -117,14 +118,10 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         String cause = taken
                 ? " has another holder, which adopted or acquired it"
                 : " is no longer held: it was adopted and released, or not adopted in time";
-        return refusal(taken ? Reason.TAKEN : Reason.EXPIRED, call.resources() + cause, gone);
+        return new HandoverRefusedException(taken ? Reason.TAKEN : Reason.EXPIRED, call.resources() + cause, gone);
     }
 
     private static void releaseOnArrival(CompletableFuture<Lease> adopting) {
         CompletionStage<?> unused = adopting.thenAccept(ComponentLocks::releaseUnused);
-    }
-
-    private HandoverRefusedException refusal(Reason reason, String message, @Nullable Throwable cause) {
-        return locks.failures().handoverRefused().apply(reason, message, cause);
     }
 }

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
-import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import java.time.Duration;
 import java.util.List;
-import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of one step: the endpoint's options with the exchange's overrides. */
@@ -20,25 +17,6 @@ record LockCall(
         @Nullable Duration extendBy,
         @Nullable Duration handoverTtl,
         String handoverHeader) {
-
-    /**
-     * Reads and removes the override headers.
-     *
-     * @throws IllegalArgumentException if a value is invalid
-     */
-    static LockCall of(RedlockEndpoint endpoint, Exchange exchange) {
-        OverrideHeaders given = OverrideHeaders.takeFrom(exchange.getMessage());
-        Object resource = given.resource() == null ? endpoint.getResource() : given.resource();
-        return new LockCall(
-                given.operationOr(endpoint.getOperation()),
-                ResourceNames.of(resource, endpoint.getSeparator()),
-                OverrideHeaders.duration(RedlockConstants.OVERRIDE_TTL, given.ttl(), endpoint.getTtl()),
-                OverrideHeaders.duration(RedlockConstants.OVERRIDE_TIMEOUT, given.timeout(), endpoint.getTimeout()),
-                OverrideHeaders.duration(RedlockConstants.OVERRIDE_EXTEND_BY, given.extendBy(), endpoint.getExtendBy()),
-                OverrideHeaders.duration(
-                        RedlockConstants.OVERRIDE_HANDOVER_TTL, given.handoverTtl(), endpoint.getHandoverTtl()),
-                endpoint.getHandoverHeader());
-    }
 
     /** Creates the call for a policy. */
     static LockCall acquire(List<String> resources, LockSettings settings) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.internal.lock.LockEntries.LockEntry;
 import io.camelredlock.core.Lease;
@@ -70,9 +71,7 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
                         : AsyncStep.cause(failure);
             }
             if (settings.isFailIfNotAcquired()) {
-                throw locks.failures()
-                        .notAcquired()
-                        .apply(call.resources(), locks.holderOf(call.resources(), exchange));
+                throw new LockNotAcquiredException(call.resources(), locks.holderOf(call.resources(), exchange));
             }
         };
     }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
-import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockScope;
 import io.camelredlock.core.Redlock;
 import java.time.Duration;
 import java.util.List;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.spi.UnitOfWork;
@@ -67,7 +67,7 @@ final class LockRules {
     /** Whether a recipientList sends directly to the endpoint, in a separate unit of work. */
     private static boolean isRecipient(LockSettings settings, Exchange exchange) {
         Object recipient = exchange.getProperty(ExchangePropertyKey.RECIPIENT_LIST_ENDPOINT);
-        return settings instanceof RedlockEndpoint endpoint
+        return settings instanceof Endpoint endpoint
                 && endpoint.getEndpointUri().equals(recipient)
                 && exchange.getProperty(ExchangePropertyKey.CORRELATION_ID) != null
                 && exchange.getUnitOfWork() != null

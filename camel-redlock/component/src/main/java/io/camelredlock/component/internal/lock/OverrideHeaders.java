@@ -2,9 +2,10 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockOperation;
-import io.camelredlock.component.internal.engine.Durations;
-import io.camelredlock.component.internal.engine.OptionValues;
+import io.camelredlock.component.internal.options.Durations;
+import io.camelredlock.component.internal.options.OptionValues;
 import io.camelredlock.core.LeaseRequest;
 import java.time.Duration;
 import org.apache.camel.Message;
@@ -30,7 +31,23 @@ record OverrideHeaders(
                 message.removeHeader(RedlockConstants.OVERRIDE_HANDOVER_TTL));
     }
 
-    RedlockOperation operationOr(RedlockOperation initial) {
+    /**
+     * Returns the endpoint's options with these overrides.
+     *
+     * @throws IllegalArgumentException if a value is invalid
+     */
+    LockCall applyTo(RedlockEndpoint endpoint) {
+        return new LockCall(
+                operationOr(endpoint.getOperation()),
+                ResourceNames.of(resource == null ? endpoint.getResource() : resource, endpoint.getSeparator()),
+                duration(RedlockConstants.OVERRIDE_TTL, ttl, endpoint.getTtl()),
+                duration(RedlockConstants.OVERRIDE_TIMEOUT, timeout, endpoint.getTimeout()),
+                duration(RedlockConstants.OVERRIDE_EXTEND_BY, extendBy, endpoint.getExtendBy()),
+                duration(RedlockConstants.OVERRIDE_HANDOVER_TTL, handoverTtl, endpoint.getHandoverTtl()),
+                endpoint.getHandoverHeader());
+    }
+
+    private RedlockOperation operationOr(RedlockOperation initial) {
         String header = "header " + RedlockConstants.OVERRIDE_OPERATION;
         return operation == null
                 ? initial

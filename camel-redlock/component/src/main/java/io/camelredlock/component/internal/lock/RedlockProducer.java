@@ -36,7 +36,7 @@ public final class RedlockProducer extends DefaultAsyncProducer {
     public boolean process(Exchange exchange, AsyncCallback callback) {
         boolean synchronous = endpoint.isSynchronous() || exchange.isTransacted();
         try {
-            LockCall call = LockCall.of(endpoint, exchange);
+            LockCall call = OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint);
             LockOperations operations = new LockOperations(locks, endpoint, locks.resultThreads(synchronous));
             return AsyncStep.resume(operations.begin(call, exchange), exchange, synchronous, callback);
         } catch (LockNotHeldException | RuntimeException refused) {

@@ -3,7 +3,7 @@ package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.engine.EngineOptions;
+import io.camelredlock.component.internal.options.EngineOptions;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
-import io.camelredlock.component.internal.engine.OptionValues;
+import io.camelredlock.component.internal.options.OptionValues;
 
 /** The values of the option {@code healthCheckMode}. */
 public enum HealthCheckMode {

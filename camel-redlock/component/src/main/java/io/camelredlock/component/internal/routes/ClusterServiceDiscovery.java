@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.routes;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.internal.options.PropertiesAndEnvironment;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.camel.CamelContext;
@@ -21,7 +22,7 @@ public final class ClusterServiceDiscovery extends LifecycleStrategySupport {
                 new ArrayList<>(context.getRegistry().findByType(RedlockClusterService.class));
         if (services.isEmpty()
                 && context.hasServices(RedlockClusterService.class).isEmpty()) {
-            new ServiceProperties(context, System.getenv(), System.getProperties())
+            new PropertiesAndEnvironment(context, System.getenv(), System.getProperties())
                     .service()
                     .ifPresent(services::add);
         }

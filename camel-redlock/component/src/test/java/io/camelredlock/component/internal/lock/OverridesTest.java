@@ -65,7 +65,8 @@ final class OverridesTest {
         AtomicReference<LockCall> call = new AtomicReference<>();
         try (DefaultCamelContext context = new DefaultCamelContext()) {
             RedlockEndpoint endpoint = context.getEndpoint("redlock:orders?separator=;", RedlockEndpoint.class);
-            Processor step = exchange -> call.set(LockCall.of(endpoint, exchange));
+            Processor step = exchange ->
+                    call.set(OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint));
             context.getRegistry().bind("step", step);
             addRoute(dsl, context);
             context.start();

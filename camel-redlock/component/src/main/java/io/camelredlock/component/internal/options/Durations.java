@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.engine;
+package io.camelredlock.component.internal.options;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.HOURS;

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.routes;
+package io.camelredlock.component.internal.options;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterServiceConfigurer;
-import io.camelredlock.component.internal.engine.OptionValues;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -23,9 +22,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Camel 4.22 makes this unnecessary (CAMEL-22616).
  */
-final class ServiceProperties {
+public final class PropertiesAndEnvironment {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServiceProperties.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PropertiesAndEnvironment.class);
     private static final String PREFIX = "camel.cluster.redlock.";
     private static final String ATTRIBUTES = "attributes.";
     private static final String VARIABLE_PREFIX = "CAMEL_CLUSTER_REDLOCK_";
@@ -34,9 +33,9 @@ final class ServiceProperties {
     private final Map<String, Object> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Object> attributes = new LinkedHashMap<>();
 
-    ServiceProperties(CamelContext context, Map<String, String> environment, Properties system) {
+    public PropertiesAndEnvironment(CamelContext context, Map<String, String> environment, Properties system) {
         this.context = context;
-        read(context.getPropertiesComponent().loadProperties(ServiceProperties::isOption));
+        read(context.getPropertiesComponent().loadProperties(PropertiesAndEnvironment::isOption));
         environment.forEach((variable, value) -> {
             if (variable.startsWith(VARIABLE_PREFIX)) {
                 read(optionOf(variable), value);
@@ -54,7 +53,7 @@ final class ServiceProperties {
     }
 
     /** Empty if the properties describe no service or disable it. */
-    Optional<RedlockClusterService> service() {
+    public Optional<RedlockClusterService> service() {
         Object enabled = options.remove("enabled");
         if (options.isEmpty() || !isEnabled(enabled)) {
             return Optional.empty();

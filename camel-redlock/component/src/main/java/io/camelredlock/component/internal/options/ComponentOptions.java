@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.engine;
+package io.camelredlock.component.internal.options;
 
-import io.camelredlock.component.RedlockComponentConfigurer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.camel.CamelContext;
+import org.apache.camel.spi.PropertyConfigurer;
+import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,8 @@ public final class ComponentOptions extends OptionConfigurer {
 
     private final Map<String, Object> given = new LinkedHashMap<>();
 
-    public ComponentOptions() {
-        super(new RedlockComponentConfigurer());
+    public <T extends PropertyConfigurer & PropertyConfigurerGetter> ComponentOptions(T generated) {
+        super(generated);
     }
 
     @Override

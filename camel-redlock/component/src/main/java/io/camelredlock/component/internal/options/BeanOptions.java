@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.engine;
+package io.camelredlock.component.internal.options;
 
-import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConfiguration;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -26,7 +25,6 @@ public final class BeanOptions implements PropertyConfigurer, PropertyConfigurer
 
     static final BeanOptions CONFIGURATION = new BeanOptions(RedlockConfiguration.class);
 
-    private static final BeanOptions SERVICE = new BeanOptions(RedlockClusterService.class);
     private static final Logger LOG = LoggerFactory.getLogger(BeanOptions.class);
 
     private final Class<?> bean;
@@ -52,11 +50,11 @@ public final class BeanOptions implements PropertyConfigurer, PropertyConfigurer
         }
     }
 
-    /** Copies the engine options of a cluster service through its getters, which a subclass may override. */
-    public static RedlockConfiguration configurationOf(Object service) {
+    /** Copies the engine options of the bean through its getters, which a subclass may override. */
+    public RedlockConfiguration configurationOf(Object target) {
         RedlockConfiguration copy = new RedlockConfiguration();
         CONFIGURATION.setters.forEach(
-                (name, setter) -> CONFIGURATION.invoke(setter, copy, SERVICE.getOptionValue(service, name, false)));
+                (name, setter) -> CONFIGURATION.invoke(setter, copy, getOptionValue(target, name, false)));
         return copy;
     }
 

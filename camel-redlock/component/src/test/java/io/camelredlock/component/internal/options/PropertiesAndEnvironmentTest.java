@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.routes;
+package io.camelredlock.component.internal.options;
 
 import static io.camelredlock.component.DeadNodes.dead;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Cluster services that camel-main applications describe without code. */
 @Isolated("sets system properties")
 @Tag("after-camel-4.14")
-final class ClusterServiceDiscoveryTest {
+final class PropertiesAndEnvironmentTest {
 
     private final Main main = new Main();
 
@@ -147,8 +147,9 @@ final class ClusterServiceDiscoveryTest {
         Properties system = new Properties();
         system.setProperty("camel.cluster.redlock.nodeTimeout", "200");
 
-        RedlockClusterService service =
-                new ServiceProperties(context, environment, system).service().orElseThrow();
+        RedlockClusterService service = new PropertiesAndEnvironment(context, environment, system)
+                .service()
+                .orElseThrow();
 
         assertThat(service.getNodes()).isEqualTo(dead(1));
         assertThat(service.getTtl()).isEqualTo(6_000);
@@ -160,7 +161,7 @@ final class ClusterServiceDiscoveryTest {
         Map<String, String> environment =
                 Map.of("CAMEL_CLUSTER_REDLOCK_NODES", dead(1), "CAMEL_CLUSTER_REDLOCK_ATTRIBUTES_DATA_CENTER", "north");
 
-        RedlockClusterService service = new ServiceProperties(started(Map.of()), environment, new Properties())
+        RedlockClusterService service = new PropertiesAndEnvironment(started(Map.of()), environment, new Properties())
                 .service()
                 .orElseThrow();
 

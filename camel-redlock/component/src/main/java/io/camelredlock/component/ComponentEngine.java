@@ -1,55 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.lock;
+package io.camelredlock.component;
 
-import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.NamespaceWatch;
-import io.camelredlock.component.internal.engine.BeanOptions;
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.engine.EngineOptions;
-import io.camelredlock.component.internal.engine.SharedOptions;
+import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.monitor.ComponentReport;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.monitor.EngineState;
+import io.camelredlock.component.internal.options.EngineOptions;
+import io.camelredlock.component.internal.options.SharedOptions;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.RuntimeCamelException;
 import org.jspecify.annotations.Nullable;
 
 /** The engine of a component: that of a cluster service if there is one, and otherwise its own. Thread-safe. */
-public final class ComponentEngine implements Supplier<CamelEngine> {
+final class ComponentEngine implements Supplier<CamelEngine> {
 
     private static final String LABEL = "component";
 
     private final RedlockComponent component;
-    private final Function<RedlockClusterService, ClusterViews> viewsOf;
-    private final Function<Supplier<ComponentReport>, Object> mbean;
     private final ComponentLocks locks;
     private final EngineMonitor monitor;
 
     private volatile @Nullable ClusterViews shared;
     private volatile @Nullable CamelEngine own;
 
-    /** The last three parameters reach hidden members of public types. */
-    public ComponentEngine(
-            RedlockComponent component,
-            Function<RedlockClusterService, ClusterViews> viewsOf,
-            Function<Supplier<ComponentReport>, Object> mbean,
-            LockFailures failures) {
+    ComponentEngine(RedlockComponent component) {
         this.component = component;
-        this.viewsOf = viewsOf;
-        this.mbean = mbean;
         this.monitor = new EngineMonitor(component);
-        this.locks = new ComponentLocks(this, component::isRunAllowed, failures);
+        this.locks = new ComponentLocks(this, component::isRunAllowed);
     }
 
-    public ComponentLocks locks() {
+    ComponentLocks locks() {
         return locks;
     }
 
@@ -66,13 +54,13 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
         return open != null ? open : choose();
     }
 
-    public NamespaceWatch watch(String namespace, Runnable changed) {
+    NamespaceWatch watch(String namespace, Runnable changed) {
         CamelEngine chosen = get();
         return new NamespaceWatch(chosen, shared, namespace, changed);
     }
 
     /** Empty unless the component has opened an engine of its own. */
-    public Optional<ComponentReport> report() {
+    Optional<ComponentReport> report() {
         return Optional.ofNullable(own).map(this::report);
     }
 
@@ -82,7 +70,7 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
     }
 
     /** Leaves a shared engine open. */
-    public void close() {
+    void close() {
         locks.stop();
         synchronized (this) {
             shared = null;
@@ -110,7 +98,7 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
                 monitor.open(EngineOptions.of(component::getConfiguration, component), LABEL, (kind, nodes) -> {});
         own = engine;
         monitor.registerHealthCheck(LABEL, () -> report(engine), component.getConfiguration()::getHealthCheckMode);
-        monitor.registerMBean(mbean.apply(() -> report(engine)), LABEL, "redlock");
+        monitor.registerMBean(new ManagedRedlockComponent(() -> report(engine)), LABEL, "redlock");
     }
 
     private Optional<RedlockClusterService> onlyService() {
@@ -125,12 +113,12 @@ public final class ComponentEngine implements Supplier<CamelEngine> {
     }
 
     private void share(RedlockClusterService service) {
-        SharedOptions.check(component.getConfiguration(), BeanOptions.configurationOf(service));
+        SharedOptions.check(component.getConfiguration(), service.currentOptions());
         try {
             component.getCamelContext().addService(service); // a service that is only in the registry would never start
         } catch (Exception failed) {
             throw RuntimeCamelException.wrapRuntimeException(failed);
         }
-        shared = viewsOf.apply(service);
+        shared = service.views();
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.engine;
+package io.camelredlock.component.internal.options;
 
 import static io.camelredlock.component.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +44,7 @@ final class EngineOptionsTest {
 
     private EngineOptions options() {
         service.setCamelContext(context);
-        return EngineOptions.of(() -> BeanOptions.configurationOf(service), service);
+        return EngineOptions.of(() -> new BeanOptions(RedlockClusterService.class).configurationOf(service), service);
     }
 
     static Stream<Arguments> badInput() {
