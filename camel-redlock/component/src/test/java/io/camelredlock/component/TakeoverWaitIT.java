@@ -49,7 +49,8 @@ final class TakeoverWaitIT {
         assertThat(secondsLeft()).isZero();
         long before = (long) attribute("TakeoverPending");
 
-        nodes.get(0).restart();
+        nodes.get(0).kill();
+        nodes.get(0).restartEmpty();
         await().atMost(SOON).until(() -> secondsLeft() > 0);
         assertThat(tryOnce()).isInstanceOf(TakeoverPendingException.class);
 
