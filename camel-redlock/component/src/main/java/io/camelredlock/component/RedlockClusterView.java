@@ -3,11 +3,11 @@ package io.camelredlock.component;
 
 import io.camelredlock.component.internal.cluster.LocalMember;
 import io.camelredlock.component.internal.cluster.NamespaceElection;
-import io.camelredlock.component.internal.cluster.RedlockMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.cluster.CamelClusterMember;
@@ -115,5 +115,29 @@ public final class RedlockClusterView extends AbstractCamelClusterView implement
 
     NamespaceElection election() {
         return election;
+    }
+
+    /** A member as Camel sees it. Each call of {@link #isLeader} checks the current state. */
+    private record RedlockMember(String id, boolean local, BooleanSupplier leads) implements CamelClusterMember {
+
+        @Override
+        public String getId() {
+            return id;
+        }
+
+        @Override
+        public boolean isLeader() {
+            return leads.getAsBoolean();
+        }
+
+        @Override
+        public boolean isLocal() {
+            return local;
+        }
+
+        @Override
+        public String toString() {
+            return id + (local ? " (local)" : "");
+        }
     }
 }

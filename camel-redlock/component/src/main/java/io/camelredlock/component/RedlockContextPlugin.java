@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.routes.ClusterServiceDiscovery;
+import io.camelredlock.component.internal.options.PropertiesAndEnvironment;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.camel.CamelContext;
+import org.apache.camel.VetoCamelContextStartException;
 import org.apache.camel.spi.ContextServicePlugin;
+import org.apache.camel.support.LifecycleStrategySupport;
 
 /**
  * Adds the cluster services from the registry to a context, or else creates one from the properties
@@ -18,5 +22,30 @@ public final class RedlockContextPlugin implements ContextServicePlugin {
     @Override
     public void load(CamelContext context) {
         context.addLifecycleStrategy(new ClusterServiceDiscovery());
+    }
+
+    /** Adds the services before the first route needs one. Camel 4.22 reads the properties itself (CAMEL-22616). */
+    private static final class ClusterServiceDiscovery extends LifecycleStrategySupport {
+
+        @Override
+        public void onContextInitializing(CamelContext context) throws VetoCamelContextStartException {
+            List<RedlockClusterService> services =
+                    new ArrayList<>(context.getRegistry().findByType(RedlockClusterService.class));
+            if (services.isEmpty()
+                    && context.hasServices(RedlockClusterService.class).isEmpty()) {
+                new PropertiesAndEnvironment(context, System.getenv(), System.getProperties())
+                        .service()
+                        .ifPresent(services::add);
+            }
+            services.removeIf(context::hasService);
+            try {
+                for (RedlockClusterService service : services) {
+                    context.addService(service);
+                }
+            } catch (Exception refused) {
+                throw new VetoCamelContextStartException(
+                        "The Redlock cluster service cannot be added: " + refused.getMessage(), refused, context);
+            }
+        }
     }
 }

@@ -5,7 +5,6 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
 import io.camelredlock.component.internal.routes.Drain;
-import io.camelredlock.component.internal.routes.Drains;
 import io.camelredlock.component.internal.routes.IdleRoutes;
 import io.camelredlock.component.internal.routes.MasterDrain;
 import io.camelredlock.core.LeaderElection;
@@ -228,7 +227,7 @@ public final class NamespaceElection {
         try {
             LeaderElection current = election;
             if (current != null && view.isStarted()) {
-                leave(() -> Drains.atStop(view, this::abandon), drained -> {
+                leave(() -> Drain.atStop(view, this::abandon), drained -> {
                     current.stop(drained);
                     history.resigned();
                 });
@@ -242,7 +241,7 @@ public final class NamespaceElection {
         if (isLeading()) {
             listeners.drainMasterRoutes(() -> fencingToken().isPresent());
         }
-        leave(() -> Drains.atLoss(view, listeners::areSettled, this::abandon), drained -> {
+        leave(() -> Drain.atLoss(view, listeners::areSettled, this::abandon), drained -> {
             releaseAfter.accept(drained);
             history.resigned();
             listeners.lost();

@@ -2,14 +2,15 @@
 package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.internal.engine.CoalescingTask;
-import io.camelredlock.component.internal.routes.FollowerReminders;
 import io.camelredlock.component.internal.routes.MasterDrain;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,14 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ViewListeners {
+
+    /**
+     * When a follower repeats the notification of a loss. Before Camel 4.22.1, camel-master starts its consumer one second
+     * after a gain even if the leadership has ended since, and only another event stops it (CAMEL-24583). The later
+     * reminders cover slow starts.
+     */
+    private static final List<Duration> REMINDERS =
+            Stream.of(1_100, 1_500, 5_000, 15_000).map(Duration::ofMillis).toList();
 
     private final AbstractCamelClusterView view;
     private final LocalMember member;
@@ -85,7 +94,7 @@ public final class ViewListeners {
 
     void lost() {
         repeat(); // a running callback reads the view itself, so it may have seen a state other than the recorded one
-        member.engineIfOpen().ifPresent(open -> FollowerReminders.schedule(open, this::remindFollower));
+        member.engineIfOpen().ifPresent(open -> REMINDERS.forEach(delay -> open.schedule(delay, this::remindFollower)));
     }
 
     private void remindFollower() {

@@ -2,8 +2,11 @@
 package io.camelredlock.component.internal.options;
 
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContext;
+import org.apache.camel.ExtendedCamelContext;
 import org.apache.camel.spi.GeneratedPropertyConfigurer;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spi.PropertyConfigurerGetter;
@@ -21,6 +24,7 @@ public class OptionConfigurer extends PropertyConfigurerSupport
         implements GeneratedPropertyConfigurer, PropertyConfigurerGetter {
 
     private static final Logger LOG = LoggerFactory.getLogger(OptionConfigurer.class);
+    private static final Set<String> SECRETS_UNKNOWN_TO_CAMEL = Set.of("sentinelusername", "sentinelpassword");
 
     private final PropertyConfigurer setters;
     private final PropertyConfigurerGetter getters;
@@ -38,7 +42,7 @@ public class OptionConfigurer extends PropertyConfigurerSupport
     public boolean configure(
             @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
         if (context != null) {
-            SensitiveOptions.mask(context, name);
+            maskIfSecret(context, name);
         }
         // Trimming would separate this member from running members that have the same value.
         if (name.matches("(?i)keyPrefix|clusterId") && String.valueOf(value).matches(".*(\\s#.*|[\\s\"'])")) {
@@ -58,6 +62,23 @@ public class OptionConfigurer extends PropertyConfigurerSupport
             converted = TimeUnit.MILLISECONDS.convert(duration);
         }
         return setters.configure(context, target, name, converted, ignoreCase);
+    }
+
+    /** Keeps secrets out of camel-main's startup summary, which masks only the names that Camel's own components use. */
+    private static void maskIfSecret(CamelContext context, String option) {
+        String keyword = option.toLowerCase(Locale.ROOT);
+        if (!SECRETS_UNKNOWN_TO_CAMEL.contains(keyword)) {
+            return;
+        }
+        try {
+            ExtendedCamelContext extension = context.getCamelContextExtension();
+            String keywords = extension.getAdditionalSensitiveKeywords();
+            extension.setAdditionalSensitiveKeywords(keywords == null ? keyword : keywords + "," + keyword);
+        } catch (NoSuchMethodError camel414) {
+            LOG.warn(
+                    "This Camel release cannot mask {}: under camel-main, set camel.main.auto-configuration-log-summary=false",
+                    option);
+        }
     }
 
     @Override
