@@ -25,7 +25,7 @@ final class RebalancedMember implements AutoCloseable {
     public static void main(String[] arguments) throws Exception {
         start(TestMember.of(arguments[0], arguments[1]));
         System.out.println("up");
-        boolean unused = new CountDownLatch(1).await(10, TimeUnit.MINUTES); // the test kills it earlier
+        new CountDownLatch(1).await(10, TimeUnit.MINUTES); // the test kills it earlier
     }
 
     static RebalancedMember start(TestMember member) throws Exception {

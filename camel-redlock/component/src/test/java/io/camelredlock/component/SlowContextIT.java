@@ -51,8 +51,9 @@ final class SlowContextIT extends TwoMembers {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // the start is blocked until the test ends
     void aMemberWhoseContextStillStartsLetsAnotherWork() throws Exception {
-        Future<?> unused = startUntilRoutesHaveStarted(route("master", "a"));
+        startUntilRoutesHaveStarted(route("master", "a"));
         b.route(route("master", "b")).start();
 
         await().atMost(SOON).until(() -> journal.has("b"));

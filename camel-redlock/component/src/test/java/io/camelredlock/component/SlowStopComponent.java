@@ -34,7 +34,7 @@ final class SlowStopComponent extends DefaultComponent {
 
                     @Override
                     protected void doStop() throws Exception {
-                        boolean unused = new CountDownLatch(1).await(time.toMillis(), TimeUnit.MILLISECONDS);
+                        new CountDownLatch(1).await(time.toMillis(), TimeUnit.MILLISECONDS);
                     }
                 };
             }

@@ -100,7 +100,7 @@ final class SoakMember {
             });
         }
         senders.shutdown();
-        boolean unused = senders.awaitTermination(10, TimeUnit.MINUTES);
+        senders.awaitTermination(10, TimeUnit.MINUTES);
     }
 
     private static SoakFate fateOf(Exchange over) {

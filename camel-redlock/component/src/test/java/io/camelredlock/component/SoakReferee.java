@@ -58,7 +58,7 @@ final class SoakReferee {
 
     void leave(String key) {
         try {
-            boolean unused = Files.deleteIfExists(fileOf(key));
+            Files.deleteIfExists(fileOf(key));
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }

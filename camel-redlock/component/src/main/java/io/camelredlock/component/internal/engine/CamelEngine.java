@@ -12,7 +12,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContextAware;
 import org.apache.camel.spi.ExecutorServiceManager;
@@ -105,25 +104,30 @@ public final class CamelEngine {
     }
 
     /** Runs the task once on the timer thread, unless the engine is closed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task logs its own failure
     public void schedule(Duration delay, Runnable task) {
         try {
-            ScheduledFuture<?> unused = timers.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+            timers.schedule(logged(task, "A scheduled task failed"), delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
             LOG.debug("Task not scheduled: the engine is closed");
         }
     }
 
     /** Runs the task on the timer thread until the engine closes, also after the task has failed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task logs its own failure
     public void repeat(Duration period, String action, Runnable task) {
-        Runnable logged = () -> {
+        Runnable logged = logged(task, "Failed to " + action + "; retrying in " + period.toMillis() + " ms");
+        timers.scheduleWithFixedDelay(logged, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static Runnable logged(Runnable task, String failure) {
+        return () -> {
             try {
                 task.run();
             } catch (RuntimeException | Error unexpected) {
-                LOG.warn("Failed to {}; retrying in {} ms", action, period.toMillis(), unexpected);
+                LOG.warn(failure, unexpected);
             }
         };
-        ScheduledFuture<?> unused =
-                timers.scheduleWithFixedDelay(logged, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Releases all leases and disconnects, which blocks as {@link Redlock#close} does. Then ends the threads. */

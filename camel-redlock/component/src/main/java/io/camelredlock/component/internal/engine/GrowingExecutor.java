@@ -76,7 +76,7 @@ final class GrowingExecutor implements Executor {
             } catch (RuntimeException | Error failed) {
                 LOG.error("Unhandled failure in a route or listener", failed);
             }
-            boolean unused = Thread.interrupted(); // an interrupt of one task must not fail the next
+            Thread.interrupted(); // an interrupt of one task must not fail the next
             task = next();
         }
     }

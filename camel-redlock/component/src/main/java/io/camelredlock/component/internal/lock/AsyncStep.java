@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.lock;
 
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -33,7 +32,7 @@ final class AsyncStep {
      */
     static boolean resume(StepResult.Pending pending, Exchange exchange, boolean synchronous, AsyncCallback callback) {
         if (!synchronous && !pending.stage().toCompletableFuture().isDone()) {
-            CompletionStage<?> unused = pending.stage().whenComplete((result, failure) -> {
+            pending.stage().whenComplete((result, failure) -> {
                 apply(result, failure, exchange);
                 callback.done(false);
             });

@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.lock.ExchangeLock.Terms;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -57,11 +56,14 @@ public final class ComponentLocks {
     }
 
     /** Delivers the result on the executor. Cancelling the future stops the wait. */
-    @SuppressWarnings("CollectionUndefinedEquality") // futures compare by identity
+    @SuppressWarnings({
+        "CollectionUndefinedEquality", // futures compare by identity
+        "FutureReturnValueIgnored" // the caller handles the failure
+    })
     CompletableFuture<Optional<Lease>> acquire(LeaseRequest request, Executor threads) {
         CompletableFuture<Optional<Lease>> acquiring = redlock().acquireAsync(request, threads);
         waiting.add(acquiring);
-        CompletionStage<?> unused = acquiring.whenComplete((lease, failure) -> waiting.remove(acquiring));
+        acquiring.whenComplete((lease, failure) -> waiting.remove(acquiring));
         return acquiring;
     }
 
@@ -104,14 +106,13 @@ public final class ComponentLocks {
         if (millis <= 0) {
             over.complete(null);
         } else {
-            ScheduledFuture<?> unused =
-                    engine.get().timers().schedule(() -> over.complete(null), millis, TimeUnit.MILLISECONDS);
+            engine.get().schedule(Duration.ofMillis(millis), () -> over.complete(null));
         }
         return over;
     }
 
     static void releaseUnused(Lease lease) {
-        CompletionStage<?> unused = lease.releaseAsync();
+        lease.releaseAsync();
     }
 
     public int held() {

@@ -110,7 +110,7 @@ final class ExchangeLock {
     /** Releases the lock in the background, unless it has ended. */
     void release() {
         if (!ended) {
-            CompletionStage<?> unused = end(Lease::releaseAsync);
+            end(Lease::releaseAsync);
         }
     }
 

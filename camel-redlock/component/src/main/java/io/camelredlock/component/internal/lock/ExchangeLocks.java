@@ -56,7 +56,7 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
     /** Re-enters a lock that the exchange holds or was passed. */
     static void enter(ExchangeLock lock, Exchange exchange) {
         lock.entries().enter(LockEntry.of(exchange));
-        ExchangeLocks unused = keep(lock, exchange);
+        keep(lock, exchange);
     }
 
     private static ExchangeLocks keep(ExchangeLock lock, Exchange exchange) {

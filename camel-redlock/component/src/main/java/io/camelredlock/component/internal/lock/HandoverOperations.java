@@ -121,7 +121,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         return new HandoverRefusedException(taken ? Reason.TAKEN : Reason.EXPIRED, call.resources() + cause, gone);
     }
 
-    private static void releaseOnArrival(CompletableFuture<Lease> adopting) {
-        CompletionStage<?> unused = adopting.thenAccept(ComponentLocks::releaseUnused);
+    private static void releaseOnArrival(CompletionStage<Lease> adopting) {
+        adopting.thenAccept(ComponentLocks::releaseUnused);
     }
 }

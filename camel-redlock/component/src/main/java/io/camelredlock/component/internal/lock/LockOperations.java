@@ -76,10 +76,10 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
         };
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed acquisition has nothing to release
     private static void giveUp(CompletableFuture<Optional<Lease>> acquiring) {
         if (!acquiring.cancel(true)) {
-            CompletionStage<?> unused =
-                    acquiring.thenAccept(lease -> lease.ifPresent(ComponentLocks::releaseUnused)); // too late to cancel
+            acquiring.thenAccept(lease -> lease.ifPresent(ComponentLocks::releaseUnused)); // too late to cancel
         }
     }
 

@@ -5,7 +5,6 @@ import io.camelredlock.component.internal.routes.WatchedRoute.Activity;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.Route;
@@ -96,6 +95,7 @@ public final class Drain {
     }
 
     /** Polls until the drain is over. The first poll runs at once, because a removed route would appear to have no work. */
+    @SuppressWarnings("FutureReturnValueIgnored") // a poll logs its own failure
     public void poll(ScheduledExecutorService timers) {
         try {
             if (isConfirmed()) {
@@ -105,7 +105,7 @@ public final class Drain {
             LOG.warn("Cannot check whether the routes have drained; keeping the leadership", unexpected);
         }
         if (!isOver()) {
-            ScheduledFuture<?> unused = timers.schedule(() -> poll(timers), pauseMillis, TimeUnit.MILLISECONDS);
+            timers.schedule(() -> poll(timers), pauseMillis, TimeUnit.MILLISECONDS);
             pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
         }
     }
