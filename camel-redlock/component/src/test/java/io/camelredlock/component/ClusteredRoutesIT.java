@@ -101,7 +101,7 @@ final class ClusteredRoutesIT extends TwoMembers {
     }
 
     @Test
-    void aContextStopsWhileItsLeadershipComesAndGoes(RedisNodes nodes) throws Exception {
+    void stopsWhileTheLeadershipFlaps(RedisNodes nodes) throws Exception {
         a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         Executor threads = task -> new Thread(task).start(); // the common pool may have only one

@@ -143,7 +143,7 @@ final class DurationOptionsTest {
     }
 
     @Test
-    void optionsBesideAConfigurationHold() throws Exception {
+    void singleOptionsOverrideAConfigurationObject() throws Exception {
         RedlockConfiguration shared = new RedlockConfiguration();
         shared.setNodes(dead(1));
         shared.setTtl(20_000);

@@ -24,17 +24,17 @@ final class DynamicKeysIT extends OneLockContext {
             public void configure() {
                 from("direct:key")
                         .toD("redlock:order-${header.key}?operation=tryAcquire&timeout=10s")
-                        .process(this::look);
-                from("direct:bare").toD("redlock://${header.key}").process(this::look);
+                        .process(this::observe);
+                from("direct:bare").toD("redlock://${header.key}").process(this::observe);
                 from("direct:options")
                         .toD("redlock:${header.key}?timeout={{wait}}&ttl=${header.time}")
-                        .process(this::look);
+                        .process(this::observe);
                 from("direct:two")
                         .toD("redlock:${header.from}|${header.to}?separator=|")
-                        .process(this::look);
+                        .process(this::observe);
             }
 
-            private void look(Exchange exchange) {
+            private void observe(Exchange exchange) {
                 Object resource = exchange.getMessage().getHeader(RedlockConstants.RESOURCE);
                 locks.journal.write(String.valueOf(resource));
                 List<?> names = resource instanceof List<?> several ? several : List.of(String.valueOf(resource));

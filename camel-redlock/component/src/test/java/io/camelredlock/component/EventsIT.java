@@ -42,7 +42,7 @@ final class EventsIT {
                 if (event instanceof RedlockClusterEvent ours) {
                     events.add(ours);
                     threads.add(Thread.currentThread().getName());
-                    throw new IllegalStateException("a notifier's own trouble");
+                    throw new IllegalStateException("the notifier fails");
                 }
             }
         });
@@ -108,7 +108,7 @@ final class EventsIT {
     }
 
     @Test
-    void aLeadershipThatEndsWithItsContextIsLostToo() throws Exception {
+    void publishesTheLossWhenTheContextStops() throws Exception {
         a.leading("orders");
         await().atMost(SOON).until(() -> has(Kind.GAINED));
 

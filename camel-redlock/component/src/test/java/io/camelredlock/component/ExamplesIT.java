@@ -118,7 +118,7 @@ final class ExamplesIT {
     }
 
     @Test
-    void anEventNotifierHearsOfALeadership(RedisNodes redis) throws Exception {
+    void anEventNotifierReceivesTheGain(RedisNodes redis) throws Exception {
         CamelContext context = new DefaultCamelContext();
         context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {
             @Override

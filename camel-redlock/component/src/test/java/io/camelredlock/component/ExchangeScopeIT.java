@@ -169,7 +169,7 @@ final class ExchangeScopeIT extends OneLockContext {
                     .to("direct:next");
             r.from("seda:on")
                     .process(locks.journal.workUntil(workMayEnd, "work"))
-                    .process(locks.look("orders"));
+                    .process(locks.observe("orders"));
         });
 
         send();
@@ -188,10 +188,10 @@ final class ExchangeScopeIT extends OneLockContext {
                 .to(ACQUIRE)
                 .split(r.header("next"))
                 .to("redlock:item?operation=tryAcquire")
-                .process(locks.look("item"))
+                .process(locks.observe("item"))
                 .end()
                 .process(exchange -> locks.awaitFree("item"))
-                .process(locks.look("orders")));
+                .process(locks.observe("orders")));
 
         assertThat(send().getException()).isNull();
 
@@ -221,7 +221,7 @@ final class ExchangeScopeIT extends OneLockContext {
                 .to(ACQUIRE)
                 .to(ACQUIRE)
                 .to("direct:next")
-                .process(locks.look("orders"))
+                .process(locks.observe("orders"))
                 .to("direct:next"));
 
         send();
@@ -246,7 +246,7 @@ final class ExchangeScopeIT extends OneLockContext {
         start(r -> r.from("timer:t?repeatCount=20&period=1&delay=0")
                 .process(before)
                 .to("redlock:orders")
-                .process(locks.look("orders")));
+                .process(locks.observe("orders")));
 
         await().atMost(LockContext.SOON).until(() -> locks.journal.count("held") == 20);
 

@@ -38,7 +38,7 @@ final class FullQueueIT extends OneLockContext {
                         .throwException(new IllegalStateException("on purpose"));
                 from("seda:elsewhere")
                         .process(locks.journal.workUntil(workMayEnd, "elsewhere"))
-                        .process(locks.look("order-4"));
+                        .process(locks.observe("order-4"));
                 from("seda:work?size=1")
                         .process(locks.journal.workUntil(workMayEnd, "work"))
                         .process(exchange -> locks.journal.write(exchange.getMessage()

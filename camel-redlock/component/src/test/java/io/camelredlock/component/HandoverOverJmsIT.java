@@ -45,7 +45,7 @@ final class HandoverOverJmsIT {
                             .process(exchange -> taker.journal.write(reason(exchange)));
                     from("jms:orders")
                             .to("redlock:orders?operation=adopt")
-                            .process(taker.look("orders"))
+                            .process(taker.observe("orders"))
                             .process(exchange -> {
                                 throw new IllegalStateException("so that the message comes again");
                             });

@@ -53,7 +53,7 @@ final class HandoverStepsIT {
                         .split(constant("part"))
                         .stopOnException()
                         .to("redlock:orders?operation=handover");
-                from("direct:take").to("redlock:orders?operation=adopt").process(locks.look("orders"));
+                from("direct:take").to("redlock:orders?operation=adopt").process(locks.observe("orders"));
                 from("direct:takeBody").to("redlock:orders?operation=adopt&handoverHeader=");
                 from("direct:takeStaying").to("redlock:orders?operation=adopt&synchronous=true");
                 from("direct:keep").to("redlock:orders?operation=adopt&scope=manual&ttl=2s");

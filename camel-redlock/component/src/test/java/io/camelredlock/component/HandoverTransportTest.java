@@ -62,7 +62,7 @@ final class HandoverTransportTest {
     }
 
     @Test
-    void jmsWritesTheNameItsOwnWayAndReadsItBack() {
+    void jmsEncodesAndDecodesTheHeaderName() {
         JmsKeyFormatStrategy names = new DefaultJmsKeyFormatStrategy();
 
         String written = names.encodeKey(endpoint.getHandoverHeader());

@@ -51,7 +51,7 @@ final class ListenersIT {
     @Test
     void aFailingListenerAffectsNoOther() {
         view.addEventListener(onChange(led -> {
-            throw new IllegalStateException("a listener's own trouble");
+            throw new IllegalStateException("the listener fails");
         }));
         view.addEventListener(writing("second"));
 
@@ -200,7 +200,7 @@ final class ListenersIT {
     }
 
     @Test
-    void membersComeAndGoForMembershipListeners(RedisNodes nodes) throws Exception {
+    void notifiesMembershipListeners(RedisNodes nodes) throws Exception {
         try (TestMember b = TestMember.started(nodes, "b")) {
             view.addEventListener(new CamelClusterEventListener.Membership() {
                 @Override
@@ -237,11 +237,11 @@ final class ListenersIT {
     /** Omits the reminders that followers receive. */
     private List<String> changesToldTo(String name) {
         List<String> changes = new ArrayList<>();
-        for (String told : journal.entries()) {
+        for (String reported : journal.entries()) {
             boolean isNew =
-                    changes.isEmpty() || !changes.get(changes.size() - 1).equals(told);
-            if (told.startsWith(name) && isNew) {
-                changes.add(told);
+                    changes.isEmpty() || !changes.get(changes.size() - 1).equals(reported);
+            if (reported.startsWith(name) && isNew) {
+                changes.add(reported);
             }
         }
         return changes;
@@ -251,8 +251,8 @@ final class ListenersIT {
         return onChange(led -> journal.write(name + (led ? " leads" : " follows")));
     }
 
-    private static CamelClusterEventListener.Leadership onChange(Consumer<Boolean> told) {
-        return (view, leader) -> told.accept(view.getLocalMember().isLeader());
+    private static CamelClusterEventListener.Leadership onChange(Consumer<Boolean> reported) {
+        return (view, leader) -> reported.accept(view.getLocalMember().isLeader());
     }
 
     private void waitForTheEnd() {

@@ -134,7 +134,7 @@ final class LockContext implements AutoCloseable {
     }
 
     /** A step that records whether the lock is held. */
-    Processor look(String name) {
+    Processor observe(String name) {
         return exchange -> journal.write(isHeld(name) ? "held" : "free");
     }
 

@@ -56,7 +56,7 @@ final class LockLossIT extends OneLockContext {
     }
 
     @Test
-    void stepsOfRoutesMadeBeforeAreGuardedToo(RedisNodes nodes) throws Exception {
+    void guardsRoutesCreatedBeforeTheEndpoint(RedisNodes nodes) throws Exception {
         startRoutes(r -> {
             r.from("direct:next").process(locks.journal.step("after"));
             r.from("direct:start").to("redlock:orders").process(work()).to("direct:next");
@@ -132,7 +132,7 @@ final class LockLossIT extends OneLockContext {
     }
 
     @Test
-    void theLockIsExtendedForAsLongAsTheExchangeTakes(RedisNodes nodes) throws Exception {
+    void extendsTheLockBeyondItsTtl(RedisNodes nodes) throws Exception {
         startRoutes(r -> r.from("direct:start").to("redlock:orders").process(work()));
         CompletableFuture<Exchange> working = locks.sendAsync("direct:start");
 

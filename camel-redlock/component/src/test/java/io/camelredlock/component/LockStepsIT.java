@@ -30,8 +30,8 @@ final class LockStepsIT extends OneLockContext {
         locks.start(new RouteBuilder() {
             @Override
             public void configure() {
-                from("direct:acquire").to("redlock:orders?timeout=8s").process(locks.look("orders"));
-                from("direct:try").to("redlock:orders?operation=tryAcquire").process(locks.look("orders"));
+                from("direct:acquire").to("redlock:orders?timeout=8s").process(locks.observe("orders"));
+                from("direct:try").to("redlock:orders?operation=tryAcquire").process(locks.observe("orders"));
                 from("direct:choose")
                         .to("redlock:orders?operation=tryAcquire&failIfNotAcquired=false")
                         .process(locks.journal.step("goes on"));
@@ -58,7 +58,7 @@ final class LockStepsIT extends OneLockContext {
                         .to("redlock:a|b?separator=|")
                         .to("redlock:a")
                         .to("redlock:a?operation=release")
-                        .process(locks.look("a"))
+                        .process(locks.observe("a"))
                         .toD("redlock:a?operation=${header.next}")
                         .process(locks.journal.step("goes on"));
                 from("direct:status").to("redlock:orders?operation=status");

@@ -34,16 +34,16 @@ final class LockedBlockIT extends OneLockContext {
             public void configure() {
                 from("direct:start")
                         .policy(policy)
-                        .process(locks.look("order-7"))
+                        .process(locks.observe("order-7"))
                         .end()
                         .process(exchange -> locks.awaitFree("order-7"))
                         .process(locks.journal.step("after"));
                 from("direct:nested")
                         .policy(policy)
                         .policy(policy)
-                        .process(locks.look("order-7"))
+                        .process(locks.observe("order-7"))
                         .end()
-                        .process(locks.look("order-7"))
+                        .process(locks.observe("order-7"))
                         .end();
                 from("direct:failing").policy(policy).throwException(new IllegalStateException("on purpose"));
                 from("direct:long").policy(policy).process(locks.journal.workUntil(workMayEnd, "work"));
@@ -92,7 +92,7 @@ final class LockedBlockIT extends OneLockContext {
     }
 
     @Test
-    void withoutTheLockTheBlockIsNotDone() throws Exception {
+    void failsWithoutRunningTheBlockIfTheLockIsTaken() throws Exception {
         policy.setTimeout(0L);
         start();
         Lease theirs = locks.heldByOther("order-7");
@@ -156,11 +156,11 @@ final class LockedBlockIT extends OneLockContext {
                 from("direct:transacted")
                         .process(exchange -> exchange.getUnitOfWork().beginTransactedBy("a transaction"))
                         .policy(policy)
-                        .process(locks.look("order-7"))
+                        .process(locks.observe("order-7"))
                         .end()
-                        .process(locks.look("order-7"))
+                        .process(locks.observe("order-7"))
                         .toD("redlock:order-${header.id}?operation=release")
-                        .process(locks.look("order-7"));
+                        .process(locks.observe("order-7"));
             }
         });
 

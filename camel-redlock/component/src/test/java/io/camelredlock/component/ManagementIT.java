@@ -161,7 +161,7 @@ final class ManagementIT {
     }
 
     @Test
-    void theConsoleShowsAllServicesAndAsksForNoView() throws Exception {
+    void theConsoleShowsAllServicesWithoutJoiningElections() throws Exception {
         awaitLeader(one.getView("orders"));
         DevConsole console = PluginHelper.getDevConsoleResolver(context).resolveDevConsole("redlock");
 

@@ -47,7 +47,7 @@ final class ManualScopeIT {
                             .to("redlock:orders?operation=tryAcquire")
                             .to("redlock:orders?operation=release")
                             .process(this::note)
-                            .process(each.look("orders"));
+                            .process(each.observe("orders"));
                 }
 
                 private void note(Exchange exchange) {

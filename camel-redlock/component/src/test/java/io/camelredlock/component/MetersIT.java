@@ -55,7 +55,7 @@ final class MetersIT {
     }
 
     @Test
-    void everyMeterIsThereAtZeroFromTheStart(RedisNodes nodes) {
+    void registersAllMetersAtZero(RedisNodes nodes) {
         assertThat(registry.get("redlock.losses")
                         .tag("reason", "expired")
                         .counter()
@@ -142,7 +142,7 @@ final class MetersIT {
     }
 
     @Test
-    void theAlertsAreMadeOfRealMetersAndLabels() throws Exception {
+    void alertsUseOnlyExistingMetersAndLabels() throws Exception {
         a.leading("orders");
         String alerts = Files.readString(ALERTS);
 

@@ -80,7 +80,7 @@ final class ReleasedLockIT extends OneLockContext {
                 .process(exchange -> exchange.getProperty(RedlockConstants.LEASE, Lease.class)
                         .release())
                 .to("redlock:orders")
-                .process(locks.look("orders")));
+                .process(locks.observe("orders")));
 
         assertThat(done.getException()).isNull();
         assertThat(locks.journal.entries()).containsExactly("held");

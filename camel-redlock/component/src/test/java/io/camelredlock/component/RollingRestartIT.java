@@ -34,7 +34,7 @@ final class RollingRestartIT {
     /** Generous for a busy machine, but shorter than the expiry of the keys. */
     private static final double HAND_OVER_MILLIS = TestMember.TTL.dividedBy(2).toMillis();
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> NAMESPACES = List.of("orders", "bills");
 
     @RegisterExtension
@@ -101,7 +101,7 @@ final class RollingRestartIT {
                             .onLine(this::heard)
                             .start());
         }
-        await().atMost(PATIENCE).until(() -> up.containsAll(List.of(names)));
+        await().atMost(TIMEOUT).until(() -> up.containsAll(List.of(names)));
     }
 
     private void heard(String line) {
@@ -118,7 +118,7 @@ final class RollingRestartIT {
         long askedNanos = System.nanoTime();
         member(name).terminate();
         if (leads) {
-            HandOver handOver = await().atMost(PATIENCE)
+            HandOver handOver = await().atMost(TIMEOUT)
                     .until(() -> handOverFrom(name), Optional::isPresent)
                     .orElseThrow();
             assertThat(handOver.lastEndNanos()).as("work was in flight").isGreaterThan(askedNanos);
@@ -128,15 +128,15 @@ final class RollingRestartIT {
     /** Waits until a member has exited and a leader works. */
     private void awaitEnd(String name) {
         int begun = log.works("orders").size();
-        assertThat(member(name).awaitExit(PATIENCE)).isPresent();
+        assertThat(member(name).awaitExit(TIMEOUT)).isPresent();
         member(name).close();
         members.remove(name);
-        await().atMost(PATIENCE).until(() -> log.works("orders").size() > begun);
+        await().atMost(TIMEOUT).until(() -> log.works("orders").size() > begun);
     }
 
     /** Waits until the leader works, and names it. */
     private String awaitWork(String namespace) {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .until(() -> log.current(namespace), Optional::isPresent)
                 .map(Work::member)
                 .orElseThrow();
@@ -169,7 +169,7 @@ final class RollingRestartIT {
     private void endAll() {
         List<String> last = List.copyOf(members.keySet());
         last.forEach(name -> member(name).terminate());
-        last.forEach(name -> assertThat(member(name).awaitExit(PATIENCE)).isPresent());
+        last.forEach(name -> assertThat(member(name).awaitExit(TIMEOUT)).isPresent());
         NAMESPACES.forEach(this::assertNothingOverlapsOrIsLost);
     }
 

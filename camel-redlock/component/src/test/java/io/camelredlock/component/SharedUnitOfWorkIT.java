@@ -79,9 +79,9 @@ final class SharedUnitOfWorkIT extends OneLockContext {
                         .shareUnitOfWork()
                         .stopOnException()
                         .toD("redlock:article-${body}")
-                        .process(locks.look("article-a"))
+                        .process(locks.observe("article-a"))
                         .end()
-                        .process(locks.look("article-b")));
+                        .process(locks.observe("article-b")));
 
         assertThat(done.getException()).isNull();
         assertThat(locks.journal.entries()).containsExactly("held", "held", "held", "held");
@@ -97,9 +97,9 @@ final class SharedUnitOfWorkIT extends OneLockContext {
                         .loop(3)
                         .copy()
                         .to("redlock:orders?timeout=1s")
-                        .process(locks.look("orders"))
+                        .process(locks.observe("orders"))
                         .end()
-                        .process(locks.look("orders")));
+                        .process(locks.observe("orders")));
 
         assertThat(done.getException()).isNull();
         assertThat(locks.journal.entries()).containsExactly("held", "held", "held", "held");
@@ -179,9 +179,9 @@ final class SharedUnitOfWorkIT extends OneLockContext {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("dynamicSteps")
-    void theLockIsThatOfTheExchange(String name, Consumer<RouteBuilder> route) throws Exception {
+    void theExchangeOwnsTheLock(String name, Consumer<RouteBuilder> route) throws Exception {
         Exchange done = send("a", r -> {
-            r.from("direct:next").process(locks.look("order-a"));
+            r.from("direct:next").process(locks.observe("order-a"));
             route.accept(r);
         });
 

@@ -48,7 +48,7 @@ public final class IdleRoutes {
         return NamespaceRoutes.namespacesOf(route).anyMatch(namespace::equals) && !works(route);
     }
 
-    /** When in doubt, a route works. */
+    /** A route whose state cannot be read counts as working. */
     private static boolean works(Route route) {
         ServiceStatus status = route.getCamelContext().getRouteController().getRouteStatus(route.getRouteId());
         if (status == null || !status.isStarted()) {

@@ -25,7 +25,7 @@ public final class NamespaceRoutes {
     private NamespaceRoutes() {}
 
     /**
-     * When in doubt, a route belongs to the namespace: a leadership may be kept too long, but never released too early.
+     * A route whose namespace cannot be read belongs to every namespace: a leadership may be kept too long, but never released too early.
      */
     static boolean isUnder(Route route, String namespace) {
         return namespacesOf(route).anyMatch(of -> of.equals(namespace) || of.equals(UNREADABLE));
@@ -61,7 +61,7 @@ public final class NamespaceRoutes {
         return policy.getClass().getName().equals(CLUSTERED_POLICY);
     }
 
-    /** Whether Camel, or its ClusteredRoutePolicy, starts the route without being asked; when in doubt, it does. */
+    /** Whether Camel, or its ClusteredRoutePolicy, starts the route without being asked; true if that is unknown. */
     static boolean startsByItself(Route route) {
         return route.getRoutePolicyList().stream()
                 .filter(NamespaceRoutes::isClusteredPolicy)

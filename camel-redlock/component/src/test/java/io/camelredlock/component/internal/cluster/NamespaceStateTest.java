@@ -39,11 +39,11 @@ final class NamespaceStateTest {
         "you, nobody, leaderChanged nobody"
     })
     void reportsEndingsFirst(String before, String after, String changes) {
-        List<String> told = state(before).changesTo(state(after)).stream()
+        List<String> reported = state(before).changesTo(state(after)).stream()
                 .map(change -> change.event() + " " + change.member().orElse("nobody"))
                 .toList();
 
-        assertThat(told)
+        assertThat(reported)
                 .isEqualTo(Arrays.stream(changes.split("\\|"))
                         .filter(text -> !text.isEmpty())
                         .toList());

@@ -228,7 +228,7 @@ final class PropertiesAndEnvironmentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"5S", "5 s", "PT5S"})
-    void durationsAndNamesAreReadAsPeopleWriteThem(String ttl) throws Exception {
+    void acceptsUnitsAndAnyCase(String ttl) throws Exception {
         RedlockClusterService service =
                 serviceOf(started(Map.of("camel.cluster.redlock.NODES", dead(1), "camel.cluster.redlock.ttl", ttl)));
 
