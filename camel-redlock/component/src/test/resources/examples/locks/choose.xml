@@ -1,7 +1,7 @@
 <camel>
   <route id="choose">
     <from uri="direct:report"/>
-    <to uri="redlock:report?operation=tryAcquire&amp;failIfNotAcquired=false"/>
+    <to uri="redlock:report?operation=tryAcquire&amp;failIfNotAcquired=false&amp;maxHold=30m"/>
     <choice>
       <when>
         <simple>${header.CamelRedlockAcquired}</simple>

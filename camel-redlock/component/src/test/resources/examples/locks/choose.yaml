@@ -3,7 +3,7 @@
     from:
       uri: "direct:report"
       steps:
-        - to: "redlock:report?operation=tryAcquire&failIfNotAcquired=false"
+        - to: "redlock:report?operation=tryAcquire&failIfNotAcquired=false&maxHold=30m"
         - choice:
             when:
               - simple: "${header.CamelRedlockAcquired}"

@@ -15,7 +15,7 @@ enum LockExamples {
         @Override
         public void configure() {
             from("direct:report")
-                    .to("redlock:report?operation=tryAcquire&failIfNotAcquired=false")
+                    .to("redlock:report?operation=tryAcquire&failIfNotAcquired=false&maxHold=30m")
                     .choice()
                     .when(header(RedlockConstants.ACQUIRED))
                     .to("bean:work")
@@ -45,7 +45,7 @@ enum LockExamples {
         @Override
         public void configure() {
             from("quartz:hourly?cron=0+0+*+*+*+?")
-                    .to("redlock:hourly?operation=tryAcquire&failIfNotAcquired=false&minHold=1m")
+                    .to("redlock:hourly?operation=tryAcquire&failIfNotAcquired=false&minHold=1m&maxHold=55m")
                     .filter(header(RedlockConstants.ACQUIRED))
                     .to("bean:work");
         }
