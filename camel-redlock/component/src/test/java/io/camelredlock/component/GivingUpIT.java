@@ -5,12 +5,15 @@ import static io.camelredlock.component.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.internal.cluster.RedlockConsumer;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.apache.camel.Suspendable;
+import org.apache.camel.processor.aggregate.GroupedBodyAggregationStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +115,37 @@ final class GivingUpIT extends TwoMembers {
 
         await().atMost(SOON).until(() -> view.fencingToken().isEmpty());
         await().during(Duration.ofMillis(1_500)).atMost(SOON).until(() -> !journal.has("holds: false"));
+    }
+
+    @Test
+    void doesNotWaitForAConsumerThatCannotBeSuspended() throws Exception {
+        a.context.getShutdownStrategy().setTimeout(60);
+        startBlocked("redlock:orders");
+        assertThat(Suspendable.class.isAssignableFrom(RedlockConsumer.class)).isFalse();
+
+        disableAndListen();
+
+        await().atMost(SOON).until(() -> journal.has("follows"));
+        assertThat(journal.has("a ends")).isFalse();
+    }
+
+    @Test
+    void drainsAgainInTheNextTerm() throws Exception {
+        a.route(TestRoutes.of(r -> r.from("master:orders:timer:work?delay=0&repeatCount=1")
+                        .process(journal.step("collects"))
+                        .aggregate(r.constant(1), new GroupedBodyAggregationStrategy())
+                        .completionSize(100)
+                        .forceCompletionOnStop()
+                        .process(journal.step("delivers"))))
+                .start();
+
+        for (long term = 1; term <= 2; term++) {
+            await().atMost(SOON).until(() -> journal.count("collects"), Long.valueOf(term)::equals);
+            a.peek("orders").setDisabled(true);
+            await().atMost(SOON).until(() -> a.peek("orders").fencingToken().isEmpty());
+            assertThat(journal.count("delivers")).isEqualTo(term);
+            a.peek("orders").setDisabled(false);
+        }
     }
 
     private void disableAndListen() {

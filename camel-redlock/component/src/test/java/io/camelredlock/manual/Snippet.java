@@ -16,7 +16,7 @@ record Snippet(String comment, String language, String code) {
     private static final Pattern SOURCE = Pattern.compile("from: (\\S+)");
 
     boolean isCode() {
-        return !Set.of("sh", "text").contains(language);
+        return !Set.of("sh", "text", "mermaid").contains(language);
     }
 
     boolean isMarkedUntested() {

@@ -40,8 +40,8 @@ final class MasterRoute implements Service, ShutdownAware {
     /** The delegate that has been asked to finish. */
     private volatile @Nullable Object finishing;
 
-    /** Whether that delegate must keep consuming, as for {@code seda:}, because other routes may feed it. */
-    private volatile boolean deferred;
+    /** Whether the work of that delegate will end. It may never end if the delegate cannot be suspended. */
+    private volatile boolean waitsForWork;
 
     private MasterRoute(Route route) {
         this.route = route;
@@ -103,7 +103,7 @@ final class MasterRoute implements Service, ShutdownAware {
     }
 
     private boolean canFinish() {
-        return isFinishing() && (deferred || finishing instanceof Suspendable);
+        return isFinishing() && waitsForWork;
     }
 
     /** Counts the exchanges and messages that a stop of the delegate would lose; 0 unless it is finishing. */
@@ -111,7 +111,6 @@ final class MasterRoute implements Service, ShutdownAware {
         return isFinishing() ? running() + held.count() : 0;
     }
 
-    /** Waiting for a delegate that cannot be suspended might never end. */
     private int running() {
         if (!canFinish()) {
             return 0;
@@ -138,13 +137,27 @@ final class MasterRoute implements Service, ShutdownAware {
         }
     }
 
-    /** The call of {@code deferShutdown} also tells a polling consumer whether to complete its batch. */
+    /**
+     * A deferred delegate, such as that of {@code seda:}, keeps consuming, because other routes may feed it. The call of
+     * {@code deferShutdown} also tells a polling consumer whether to complete its batch.
+     */
     private void finish(@Nullable Object delegate) {
-        deferred = configured == ShutdownRoute.Defer
+        boolean deferred = configured == ShutdownRoute.Defer
                 || (delegate instanceof ShutdownAware aware && aware.deferShutdown(route.getShutdownRunningTask()));
+        waitsForWork = deferred || (delegate instanceof Suspendable && suspend(delegate));
         finishing = delegate;
-        if (!deferred && delegate instanceof Suspendable) {
+    }
+
+    private boolean suspend(Object delegate) {
+        try {
             ServiceHelper.suspendService(delegate);
+            return true;
+        } catch (RuntimeException failed) {
+            LOG.warn(
+                    "Cannot suspend the consumer of route {}; its running exchanges may fail",
+                    route.getRouteId(),
+                    failed);
+            return false;
         }
     }
 
@@ -161,15 +174,7 @@ final class MasterRoute implements Service, ShutdownAware {
     /** Closes the input of the route, because the route or its context stops. */
     void beginStop() {
         stopping = true;
-        try {
-            adjustDelegate();
-        } catch (RuntimeException failed) {
-            finishing = null;
-            LOG.warn(
-                    "Cannot suspend the consumer of route {}; its running exchanges may fail",
-                    route.getRouteId(),
-                    failed);
-        }
+        adjustDelegate();
     }
 
     /** Stops the consumer at once on a follower, and if the delegate cannot be suspended. */
