@@ -3,9 +3,11 @@ package io.camelredlock.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.RedlockOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +48,16 @@ final class KubernetesManifestsTest {
             assertThat((int) at(application, "Deployment/spec/template/spec/terminationGracePeriodSeconds"))
                     .isGreaterThan((int) camel.getShutdownStrategy().getTimeout());
         }
+    }
+
+    /** The DNS record and the JVM's cache may each keep a pod's old address for 30 s. */
+    @Test
+    void aRestartedPodCountsAsReadyOnlyOnceItsVoteDoes() {
+        int delay = (int) at(redis, "StatefulSet/spec/template/spec/containers/0/readinessProbe/initialDelaySeconds");
+
+        assertThat(Duration.ofSeconds(delay))
+                .isGreaterThan(RedlockOptions.defaults().longestHold().plusSeconds(30 + 30));
+        assertThat(at(redis, "Service/spec/publishNotReadyAddresses")).isEqualTo(true);
     }
 
     @Test
