@@ -3,19 +3,17 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.internal.time.BootClock;
-import io.camelredlock.core.internal.time.SystemTicker;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
-import io.camelredlock.jedis.JedisNodes;
 import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.fixture.Conversation;
+import io.camelredlock.jedis.fixture.PassiveSession;
+import io.camelredlock.jedis.internal.connection.NodeSettings;
+import io.camelredlock.jedis.internal.script.Scripts;
 import io.camelredlock.testkit.RedisNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -23,6 +21,9 @@ import redis.clients.jedis.Jedis;
  * instead. Before each command it sets the model's clock to the real time plus that offset.
  */
 final class ModelAndRedis implements AutoCloseable {
+
+    static final List<Resource> RESOURCES =
+            List.of(Resource.lock("a"), Resource.lock("b"), Resource.lock("c"), Resource.leadership("a"));
 
     private static final long LONGEST_MILLIS = 60_000;
 
@@ -32,17 +33,17 @@ final class ModelAndRedis implements AutoCloseable {
     /** Moves the timestamps and the clock-based counter of a resource back. */
     private static final String AGE = "local left = redis.call('PTTL', KEYS[1]) - ARGV[1] "
             + "if left > 0 then redis.call('PEXPIRE', KEYS[1], left) else redis.call('DEL', KEYS[1]) end "
-            + "for name, unit in pairs({c = 1024, x = 1, v = 1}) do local old = redis.call('HGET', KEYS[2], name) "
+            + "for name, unit in pairs({c = 1024, x = 1, v = 1, g = 1}) do local old = redis.call('HGET', KEYS[2], name) "
             + "if old and tonumber(old) > 0 then redis.call('HSET', KEYS[2], name, string.format('%.0f', old - unit * ARGV[1])) end end";
 
     private final VirtualTime time = new VirtualTime();
     private final ModelServer model = new ModelServer(time, "model");
     private final Jedis control;
-    private final Node node;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final PassiveSession session;
     private long agedMillis;
 
-    ModelAndRedis(RedisNode redis) {
+    /** {@code lua} supplies the script of each verb. */
+    ModelAndRedis(RedisNode redis, Function<Verb, Scripts.Script> lua) {
         model.longest(Duration.ofMillis(LONGEST_MILLIS));
         RedlockOptions engine = RedlockOptions.builder()
                 .ttl(Duration.ofMillis(LONGEST_MILLIS))
@@ -50,25 +51,19 @@ final class ModelAndRedis implements AutoCloseable {
                 .build();
         JedisOptions options = JedisOptions.builder().nodes(redis.address()).build();
         control = redis.jedis();
-        node = JedisNodes.create(options, engine, threads, new SystemTicker(BootClock.ofThisMachine()))
-                .get(0);
-        node.start(new NodeListener() {
-            @Override
-            public void available(Node available) {}
-
-            @Override
-            public void released(Node where, Resource resource) {}
-
-            @Override
-            public void watching(Node where, Resource resource) {}
-        });
+        session = new PassiveSession(new NodeSettings(options, engine, Runnable::run, Conversation.TICKER), lua);
     }
 
-    /** Asserts that both servers give the same answer, and returns the real one. */
-    Answer ask(Command command, String where) {
-        CompletableFuture<Answer> future = new CompletableFuture<>();
-        node.submit(new Call(command, future::complete)).ifPresent(future::complete);
-        Answer real = future.orTimeout(10, TimeUnit.SECONDS).join();
+    /** Sends the commands in one write. Asserts that both servers give the same answers, and returns the real ones. */
+    List<Answer> ask(List<Command> commands, boolean areRenewals, String where) {
+        List<Answer> answers = session.ask(commands, areRenewals);
+        for (int i = 0; i < commands.size(); i++) {
+            compare(commands.get(i), answers.get(i), areRenewals, where);
+        }
+        return answers;
+    }
+
+    private void compare(Command command, Answer real, boolean isRenewal, String where) {
         setClock(real);
         boolean isTie = isTie(command);
         Answer modelled = model.execute(aged(command));
@@ -87,12 +82,16 @@ final class ModelAndRedis implements AutoCloseable {
         assertThat(modelled.remainingMillis() - real.remainingMillis())
                 .as(what + "time left")
                 .isBetween(-TOLERANCE_MILLIS, TOLERANCE_MILLIS);
-        if (!command.verb().isRelease()) {
+        // A renewal need not repeat what the grant has shown.
+        if (!command.verb().isRelease() && !(isRenewal && real.outcome() == Outcome.OK)) {
+            long end = real.evidence().unreleasedEndMillis();
+            assertThat(modelled.evidence().unreleasedEndMillis() - (end == 0 ? 0 : end + agedMillis))
+                    .as(what + "unreleased end")
+                    .isBetween(-TOLERANCE_MILLIS, TOLERANCE_MILLIS);
             assertThat(modelled.evidence().vanished())
                     .as(what + "vanished")
                     .isEqualTo(real.evidence().vanished());
         }
-        return real;
     }
 
     /** Whether several holders expire so close together that the load decides their order. */
@@ -117,7 +116,7 @@ final class ModelAndRedis implements AutoCloseable {
     /** Advances the clocks. A negative time sets them back. */
     void age(long millis) {
         agedMillis += millis;
-        for (Resource resource : List.of(Resource.lock("a"), Resource.lock("b"), Resource.leadership("a"))) {
+        for (Resource resource : RESOURCES) {
             control.eval(AGE, List.of(own(resource), meta(resource)), List.of(Long.toString(millis)));
         }
         setClock(nodeMillis());
@@ -144,9 +143,8 @@ final class ModelAndRedis implements AutoCloseable {
 
     @Override
     public void close() {
-        node.close();
+        session.close();
         control.close();
-        threads.shutdownNow();
     }
 
     private void setClock(Answer real) {

@@ -7,13 +7,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Random commands and faults. All times are multiples of ten seconds, except ttls, which end in five. */
 final class RandomSteps {
 
-    private static final List<Resource> RESOURCES =
-            List.of(Resource.lock("a"), Resource.lock("b"), Resource.leadership("a"));
+    private static final List<Resource> RESOURCES = ModelAndRedis.RESOURCES;
+    private static final List<Resource> LOCKS = RESOURCES.stream()
+            .filter(resource -> resource.space() == Resource.Space.LOCK)
+            .toList();
     private static final List<Token> TOKENS =
             Stream.of("1", "2", "3").map(digit -> new Token(digit.repeat(32))).toList();
     private static final List<Token> GRANTS = TOKENS.stream()
@@ -31,6 +34,8 @@ final class RandomSteps {
     private int granted;
     private int vanished;
     private int adopted;
+    private int shared;
+    private int renewed;
 
     RandomSteps(ModelAndRedis both, Random random) {
         this.both = both;
@@ -39,16 +44,22 @@ final class RandomSteps {
 
     /** Applies one step to both servers and compares their answers. */
     void next(String where) {
-        switch (random.nextInt(24)) {
-            // The 10 ms keep a key that was cut to the longest ttl from expiring in the very millisecond of a command.
-            case 0, 1, 2 -> both.age(10_000L * (1 + random.nextInt(3)) + 10);
-            case 3, 4 -> both.delete(resource());
-            case 5 -> both.deleteAll(resource());
-            case 6 -> both.takeBy("somebody else", resource(), ttl());
-            case 7 -> handOver(where);
-            case 8 -> both.age(-CLOCK_STEP_MILLIS);
-            default -> ask(where);
+        switch (random.nextInt(28)) {
+            case 0, 1, 2, 3, 4, 5, 6, 7 -> fault();
+            case 8, 9 -> handOver(where);
+            case 10, 11 -> renew(where);
+            case 12, 13, 14, 15 -> batch(where);
+            default -> ask(command(verb()), where);
         }
+    }
+
+    /** The commands that shared their script call with the one before. */
+    int shared() {
+        return shared;
+    }
+
+    int renewed() {
+        return renewed;
     }
 
     int granted() {
@@ -66,23 +77,102 @@ final class RandomSteps {
     /** One client acquires and hands over. Two try to adopt, and the first tries to continue. */
     private void handOver(String where) {
         List<Resource> lease = resources();
-        both.ask(command(Verb.ACQUIRE, lease, TOKENS.subList(0, 1)), where);
-        both.ask(command(Verb.EXTEND, lease, TOKENS.subList(0, 1)), where);
-        Answer first = both.ask(command(Verb.ADOPT, lease, List.of(TOKENS.get(1), TOKENS.get(0))), where);
-        both.ask(command(Verb.ADOPT, lease, List.of(TOKENS.get(2), TOKENS.get(0))), where);
-        both.ask(command(Verb.EXTEND, lease, TOKENS.subList(0, 1)), where);
-        both.ask(command(Verb.MINT, lease, TOKENS.subList(1, 2)), where);
+        ask(command(Verb.ACQUIRE, lease, TOKENS.subList(0, 1)), where);
+        ask(command(Verb.EXTEND, lease, TOKENS.subList(0, 1)), where);
+        Answer first = ask(command(Verb.ADOPT, lease, List.of(TOKENS.get(1), TOKENS.get(0))), where);
+        ask(command(Verb.ADOPT, lease, List.of(TOKENS.get(2), TOKENS.get(0))), where);
+        ask(command(Verb.EXTEND, lease, TOKENS.subList(0, 1)), where);
+        ask(command(Verb.MINT, lease, TOKENS.subList(1, 2)), where);
         adopted += first.outcome() == Outcome.GRANTED ? 1 : 0;
     }
 
-    private void ask(String where) {
-        Answer answer = both.ask(command(), where);
-        granted += answer.outcome() == Outcome.GRANTED ? 1 : 0;
-        vanished += answer.evidence().vanished() ? 1 : 0;
+    /** Returns by how much the fault has advanced the clocks. */
+    private long fault() {
+        long agedMillis = 0;
+        switch (random.nextInt(8)) {
+            // The 10 ms keep a key that was cut to the longest ttl from expiring in the very millisecond of a command.
+            case 0, 1, 2 -> agedMillis = 10_000L * (1 + random.nextInt(3)) + 10;
+            case 3, 4 -> both.delete(resource());
+            case 5 -> both.deleteAll(resource());
+            case 6 -> both.takeBy("somebody else", resource(), ttl());
+            default -> agedMillis = -CLOCK_STEP_MILLIS;
+        }
+        if (agedMillis != 0) {
+            both.age(agedMillis);
+        }
+        return agedMillis;
     }
 
-    private Command command() {
-        Verb verb = random.nextInt(3) == 0 ? Verb.ACQUIRE : VERBS[random.nextInt(VERBS.length)];
+    /** Commands that can share a script call unless they name the same lock, with a command of any verb among them. */
+    private void batch(String where) {
+        Verb verb = verb();
+        Command first = command(verb);
+        List<Command> commands = new ArrayList<>(List.of(first));
+        for (int others = 1 + random.nextInt(3); others > 0; ) {
+            Command next = command(verb);
+            if (next.tokens().size() == first.tokens().size()) {
+                commands.add(new Command(
+                        verb, next.resources(), next.tokens(), first.ttlMillis(), next.fences(), first.member()));
+                others--;
+            }
+        }
+        commands.add(random.nextInt(commands.size()), command(verb()));
+        ask(commands, false, where);
+    }
+
+    /** One client takes the free locks and extends them, the second time by renewals. Faults come in between. */
+    private void renew(String where) {
+        long ttl = ttl();
+        List<Command> commands = IntStream.range(0, LOCKS.size())
+                .mapToObj(i -> new Command(
+                        Verb.ACQUIRE, List.of(LOCKS.get(i)), List.of(TOKENS.get(i)), ttl, List.of(number()), "renewer"))
+                .toList();
+        List<Command> extensions = extensions(commands, ask(commands, false, where), fault(), ttl());
+        List<Command> renewals = extensions(extensions, ask(extensions, false, where), fault(), ttl());
+        for (Answer answer : ask(renewals, true, where)) {
+            renewed += answer.outcome() == Outcome.OK ? 1 : 0;
+        }
+    }
+
+    /** Extends the leases that the answers confirm. Their counters have aged with the keys. */
+    private static List<Command> extensions(List<Command> asked, List<Answer> answers, long agedMillis, long ttl) {
+        return IntStream.range(0, asked.size())
+                .filter(i -> !answers.get(i).fences().isEmpty()
+                        && answers.get(i).fences().get(0) > 0)
+                .mapToObj(i -> new Command(
+                        Verb.EXTEND,
+                        asked.get(i).resources(),
+                        asked.get(i).tokens(),
+                        ttl,
+                        List.of(answers.get(i).fences().get(0) - 1024 * agedMillis),
+                        "renewer"))
+                .toList();
+    }
+
+    private Answer ask(Command command, String where) {
+        return ask(List.of(command), false, where).get(0);
+    }
+
+    private List<Answer> ask(List<Command> commands, boolean areRenewals, String where) {
+        List<Answer> answers = commands.isEmpty() ? List.of() : both.ask(commands, areRenewals, where);
+        ClockSample previous = ClockSample.NONE;
+        for (Answer answer : answers) {
+            granted += answer.outcome() == Outcome.GRANTED ? 1 : 0;
+            vanished += answer.evidence().vanished() ? 1 : 0;
+            shared += previous.nodeMillis() > 0
+                            && previous.equals(answer.evidence().clock())
+                    ? 1
+                    : 0;
+            previous = answer.evidence().clock();
+        }
+        return answers;
+    }
+
+    private Verb verb() {
+        return random.nextInt(3) == 0 ? Verb.ACQUIRE : VERBS[random.nextInt(VERBS.length)];
+    }
+
+    private Command command(Verb verb) {
         return command(verb, resources(), tokens(verb));
     }
 
