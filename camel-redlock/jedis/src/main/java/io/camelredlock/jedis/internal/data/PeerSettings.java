@@ -20,7 +20,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /**
  * Compares this member's settings with those that the other members record on a node, where the fingerprint does not cover them
  * (S-N3): the takeover mode, the list of nodes under a given {@code clusterId}, and whether they mix ttls (S-N5). Used by the node's
- * thread; any thread may read the remark.
+ * thread; any thread may read the differences.
  */
 public final class PeerSettings {
 
@@ -38,20 +38,20 @@ public final class PeerSettings {
     private final MaintenanceCalls scripts;
     private final AcceptedFingerprints fingerprints;
     private final boolean mixesTtl;
-    private final TroubleLog trouble;
+    private final TroubleLog log;
     private final List<String> ours;
     private final List<String> accepted = new ArrayList<>();
     private final boolean isWanted;
     private final long periodNanos;
     private long nextNanos;
     private boolean isBegun;
-    private volatile String remark = "";
+    private volatile String differences = "";
 
-    public PeerSettings(NodeSettings settings, AcceptedFingerprints fingerprints, TroubleLog trouble) {
+    public PeerSettings(NodeSettings settings, AcceptedFingerprints fingerprints, TroubleLog log) {
         this.fingerprints = fingerprints;
         this.mixesTtl = settings.engine().mixedTtl();
         this.scripts = new MaintenanceCalls(new Keys(settings));
-        this.trouble = trouble;
+        this.log = log;
         this.ours = new ArrayList<>(
                 List.of(TAKEOVER + settings.engine().takeover().name().toLowerCase(Locale.ROOT)));
 
@@ -65,8 +65,8 @@ public final class PeerSettings {
     }
 
     /** How the members differ; empty if they agree. */
-    public String remark() {
-        return remark;
+    public String differences() {
+        return differences;
     }
 
     public boolean isDue(long nowNanos) {
@@ -74,14 +74,14 @@ public final class PeerSettings {
     }
 
     /** Members must know of each other before their first command, which may replace the fingerprint or depend on it (S-N5). */
-    public void lookBeforeVoting(NodeConnection connection, long nowNanos) {
-        if (isWanted && !look(connection, nowNanos)) {
+    public void compareBeforeVoting(NodeConnection connection, long nowNanos) {
+        if (isWanted && !compare(connection, nowNanos)) {
             isBegun = false; // The regular check repeats it and reports the refusal.
         }
     }
 
     /** Records this member's settings and reads those of the others. Returns false if the node refused. */
-    public boolean look(NodeConnection connection, long nowNanos) {
+    public boolean compare(NodeConnection connection, long nowNanos) {
         isBegun = true;
         nextNanos = nowNanos + periodNanos;
         List<String> recorded = ours.stream()
@@ -103,12 +103,13 @@ public final class PeerSettings {
                 NODES,
                 others,
                 "unless those are the same servers, two may hold at once; change nodes by previousNodes");
-        remark = Stream.of(takeovers, lists).filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
+        differences =
+                Stream.of(takeovers, lists).filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
         if (!takeovers.isEmpty()) {
-            trouble.mention(takeovers, nowNanos);
+            log.mention(takeovers, nowNanos);
         }
         if (!lists.isEmpty()) {
-            trouble.mentionOnce(lists); // The lists may name the same servers, so one warning is enough.
+            log.mentionOnce(lists); // The lists may name the same servers, so one warning is enough.
         }
         return !(reply instanceof JedisDataException);
     }

@@ -130,7 +130,7 @@ public final class JedisNode implements Node {
 
     @Override
     public String remark() {
-        return Stream.of(locator.remark(), peers.remark())
+        return Stream.of(locator.remark(), peers.differences())
                 .filter(remark -> !remark.isEmpty())
                 .collect(Collectors.joining("; "));
     }

@@ -70,7 +70,7 @@ final class ServerMonitor {
     }
 
     boolean isDue() {
-        return isSuspect || (isVoting && data.isDoubtful()) || untilCheckNanos() <= 0;
+        return isSuspect || (isVoting && data.hasOtherData()) || untilCheckNanos() <= 0;
     }
 
     /** Any reply shows that the server is alive, but only a check collects the full evidence. */
@@ -117,8 +117,8 @@ final class ServerMonitor {
     }
 
     private NodeInfo collectEvidence() {
-        NodeInfo found = data.look(connection);
-        Evidence seen = data.lookedAt();
+        NodeInfo found = data.check(connection);
+        Evidence seen = data.lastCheck();
         parts.callbacks().observed(seen);
         if (seen.clock().nodeMillis() > 0) {
             batchSize.answered(1, seen.clock().tookNanos()); // One command takes hardly longer than the round trip.
@@ -145,7 +145,7 @@ final class ServerMonitor {
                 isSuspect = !collectEvidence().mayVote();
                 timer.stop();
             }
-            parts.peers().lookBeforeVoting(connection, parts.now());
+            parts.peers().compareBeforeVoting(connection, parts.now());
             data.blindSpot().ifPresent(parts.health()::warnOnce);
             parts.queue().become(NodeState.VOTING);
         }

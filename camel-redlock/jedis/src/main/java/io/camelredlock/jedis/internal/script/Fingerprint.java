@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param clusterId names the list of nodes
  * @param scheme version of keys and scripts
  * @param maxTtlMillis the longest ttl in use
- * @param driftFactor the allowance for clock rates
+ * @param driftFactor the margin for clocks that run at different rates
  */
 public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, double driftFactor) {
 

@@ -38,7 +38,7 @@ class NodeInfoTest {
         "loading:1, loading",
         "redis_version:5.0.14, 6.0 or later"
     })
-    void nothingElseMay(String field, String reason) {
+    void refusesServersThatAreNoReadyMaster(String field, String reason) {
         assertThat(inspect(field).refusal()).contains(reason);
     }
 
@@ -77,7 +77,7 @@ class NodeInfoTest {
     }
 
     @Test
-    void anotherErrorIsItsReason() {
+    void reportsOtherErrorsAsTheRefusal() {
         NodeInfo found = NodeInfo.of(List.of(new JedisDataException("BUSY Redis is busy running a script.")));
 
         assertThat(found.refusal()).contains("BUSY");

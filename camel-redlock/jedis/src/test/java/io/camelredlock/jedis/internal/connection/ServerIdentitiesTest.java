@@ -44,7 +44,7 @@ class ServerIdentitiesTest {
     }
 
     @Test
-    void itVotesAgainWhenTheOtherIsGone() {
+    void aDuplicateVotesAgainWhenTheFirstDisconnects() {
         identities.claim(0, "x");
         identities.claim(1, "x");
 

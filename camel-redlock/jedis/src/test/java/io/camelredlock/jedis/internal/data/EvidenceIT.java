@@ -50,7 +50,7 @@ class EvidenceIT extends SingleNodeFixture {
     }
 
     @Test
-    void theClockIsShownBetweenQuestionAndReply() {
+    void samplesTheClockBetweenRequestAndReply() {
         long before = Conversation.TICKER.nanos();
         Evidence shown = granted().evidence();
         long after = Conversation.TICKER.nanos();
@@ -79,7 +79,7 @@ class EvidenceIT extends SingleNodeFixture {
     }
 
     @Test
-    void aHealedKeyIsReportedAsMissing() {
+    void reportsAHealedKeyAsVanished() {
         granted();
         redis.command("DEL", KEY);
 
@@ -117,7 +117,7 @@ class EvidenceIT extends SingleNodeFixture {
 
     /** Otherwise one foreign key would make every new holder of any lock wait. */
     @Test
-    void anErrorSaysNothingOfTheData() {
+    void anErrorReplyCarriesNoEvidence() {
         redis.command("RPUSH", "redlock:foreign", "x");
 
         Answer refused = ask(acquire("foreign", MINE));
@@ -170,7 +170,7 @@ class EvidenceIT extends SingleNodeFixture {
     }
 
     @Test
-    void classicAsksAndShowsNothing() {
+    void classicCollectsNoEvidence() {
         conversation.close(); // it keeps sending commands
         redis.flush();
         try (Conversation classic = converse(RedlockOptions.builder().takeover(Takeover.CLASSIC))) {

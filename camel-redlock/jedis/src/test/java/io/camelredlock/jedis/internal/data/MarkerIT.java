@@ -97,7 +97,7 @@ class MarkerIT extends SingleNodeFixture {
     }
 
     @Test
-    void aNodeThatForgotEverythingGetsAnotherMarker() {
+    void replacesTheMarkerAfterAFlush() {
         Incarnation old = granted().evidence().incarnation();
         conversation.awaitLook(); // the next one replaces the marker
         redis.command("FLUSHALL");
@@ -109,7 +109,7 @@ class MarkerIT extends SingleNodeFixture {
     }
 
     @Test
-    void anIdleNodeThatForgotEverythingIsNoticedUnasked() {
+    void detectsTheFlushOfAnIdleNode() {
         Incarnation old = granted().evidence().incarnation();
 
         redis.command("FLUSHALL");
@@ -129,7 +129,7 @@ class MarkerIT extends SingleNodeFixture {
     }
 
     @Test
-    void ofTwoThatFindNoMarkerOnlyTheFirstWritesOne() {
+    void onlyTheFirstOfTwoMembersWritesAMissingMarker() {
         MaintenanceCalls scripts = new MaintenanceCalls(new Keys("redlock:"));
         conversation.close(); // it would write a marker too
         redis.command("DEL", MARKER);
@@ -155,7 +155,7 @@ class MarkerIT extends SingleNodeFixture {
     }
 
     @Test
-    void aKeyThatVanishedJustBeforeItsEndIsMissed() {
+    void detectsAKeyThatVanishedJustBeforeItsExpiry() {
         Command brief =
                 new Command(Verb.ACQUIRE, List.of(Resource.lock("job")), List.of(MINE), 900, List.of(0L), "member-1");
 
@@ -172,7 +172,7 @@ class MarkerIT extends SingleNodeFixture {
     }
 
     @Test
-    void anotherHistoryInTheSameProcessIsSeenAtOnce() {
+    void detectsThatTheServerWasAReplicaMeanwhile() {
         Incarnation old = granted().evidence().incarnation();
         try (RedisNodes other = RedisNodes.builder()
                 .nodes(1)

@@ -64,7 +64,7 @@ final class MixedTtlIT {
     }
 
     @Test
-    void aNewProcessOutwaitsALongerLeaseOfWhichTheNodesKnowNothing() {
+    void aNewProcessWaitsForALongerLeaseThatTheNodesLost() {
         Redlock slow = member(20);
         Lease held = Engines.hold(slow, "job");
         long end = System.nanoTime() + held.remaining().toNanos();
@@ -81,7 +81,7 @@ final class MixedTtlIT {
     }
 
     @Test
-    void nobodyHoldsLongerThanAMemberOfTheReleaseWaits() {
+    void refusesALongerTtlBesideAMemberOfTheFirstRelease() {
         String settings = "nodes=" + nodes.addresses() + " clusterId=test ttl=10000";
         try (VersionedMember released = VersionedMember.released(new OwnershipLog(), settings)) {
             assertThat(released.ask("acquire")).isEqualTo("true");
@@ -119,7 +119,7 @@ final class MixedTtlIT {
     }
 
     @Test
-    void aTtlBeyondTheRangeIsRefusedWithTheCure() {
+    void refusesATtlBeyondTheRangeAndNamesTheOption() {
         Engines.hold(member(60), "job");
 
         assertRefused(ttl(10), "set the same maxTtl in all members");

@@ -95,7 +95,7 @@ final class ReplacedDataIT {
         assertThat(young.marker()).isEqualTo(old.marker());
         assertThat(young.runId()).isEqualTo(old.runId());
         assertThat(young).isNotEqualTo(old);
-        assertThat(session.isDoubtful()).isTrue();
+        assertThat(session.hasOtherData()).isTrue();
     }
 
     /** Copies the other node's data by a full or partial resynchronization, then ends the replication. */

@@ -77,19 +77,18 @@ class TakeoverIT {
     final Engines engines = new Engines();
 
     @Test
-    void onNodesThatAreKnownNobodyWaits(RedisNodes nodes) {
+    void nobodyWaitsOnNodesKnownToBeEmpty(RedisNodes nodes) {
         Redlock one = engine(nodes);
         Redlock other = engine(nodes);
         one.tryAcquire("orders").orElseThrow().release();
 
         assertThat(other.tryAcquire("orders")).isPresent();
-        await().atMost(TTL.dividedBy(2)) // retry, because a slow reply proves nothing about the clock
-                .untilAsserted(() -> assertThat(other.nodes()).allMatch(NodeReport::isWell));
+        assertThat(other.nodes()).allMatch(NodeReport::isWell);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aMinorityThatForgotCostsNothing(DataLoss loss, RedisNodes nodes) {
+    void dataLossOnAMinorityCostsNoWait(DataLoss loss, RedisNodes nodes) {
         Redlock one = engine(nodes);
         one.tryAcquire("orders").orElseThrow().release();
 
@@ -120,7 +119,7 @@ class TakeoverIT {
     }
 
     @Test
-    void anOldSnapshotInTheNodesBringsNobodyBack() throws InterruptedException {
+    void waitsAfterAMajorityRestoredAnOldSnapshot() throws InterruptedException {
         try (RedisNodes nodes =
                 RedisNodes.builder().arguments("--dbfilename", "dump.rdb").start()) {
             NodeLinks links = nodes.links();
@@ -143,7 +142,7 @@ class TakeoverIT {
     }
 
     @Test
-    void nodesThatEvictedALockAreNamed() {
+    void reportsNodesThatEvictedALock() {
         try (RedisNodes nodes = RedisNodes.builder()
                 .arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru")
                 .start()) {
@@ -161,7 +160,7 @@ class TakeoverIT {
     }
 
     @Test
-    void theReportSaysUntilWhenANodeIsInDoubt() {
+    void reportsHowLongNewHoldersWaitOnANewNode() {
         try (RedisNodes nodes = RedisNodes.builder().unknown().start()) {
             Redlock redlock = engine(nodes);
 

@@ -13,7 +13,7 @@ class FingerprintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ours", "a|b", "", "|", "line\nline"})
-    void itIsReadAsItWasWritten(String clusterId) {
+    void parsesItsOwnText(String clusterId) {
         Fingerprint written = new Fingerprint(clusterId, 1, 3_155_760_000_000L, 1.0E-3);
 
         assertThat(Fingerprint.parse(written.text())).contains(written);
