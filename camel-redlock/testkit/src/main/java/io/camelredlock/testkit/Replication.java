@@ -62,6 +62,6 @@ public interface Replication {
      */
     void restartSentinel(int index, RedisNode master);
 
-    /** Waits until every witness reports at least this uptime. An engine ignores Sentinels that are younger than its maxTtl. */
+    /** Waits until every witness reports at least this uptime. An engine ignores Sentinels that are younger than its longest hold. */
     void awaitUptime(Duration uptime);
 }

@@ -56,11 +56,15 @@ public final class ClusterWitnesses {
     private void recount() {
         votes.update(settings.now());
         discover();
-        boolean isComplete = witnesses.keySet().stream().noneMatch(votes::isPending);
+        boolean isComplete = hasAskedAll();
         cells.forEach(locator -> locator.count(votes.reports(locator.cell), isComplete));
         if (isComplete) {
             advise();
         }
+    }
+
+    private boolean hasAskedAll() {
+        return witnesses.keySet().stream().noneMatch(votes::isPending);
     }
 
     private void advise() {
@@ -158,7 +162,7 @@ public final class ClusterWitnesses {
         if (votes.isAmbiguous()) {
             return "its addresses lead to more than one Redis Cluster" + answers + "; list nodes of one cluster only";
         }
-        String shortage = shortage();
+        String shortage = hasAskedAll() ? shortage() : "";
         // Announcements are not the cause if one of them works, or if the member has reached this master before.
         boolean mayBeMisannounced = !shortage.isEmpty()
                 && !locator.hasReachedMaster()

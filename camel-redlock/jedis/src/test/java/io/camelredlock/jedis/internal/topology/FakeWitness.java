@@ -22,7 +22,7 @@ import redis.clients.jedis.util.SafeEncoder;
 /** A Sentinel or cluster node with scripted replies, for states that real servers reach only by accident. */
 final class FakeWitness implements AutoCloseable {
 
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger commands = new AtomicInteger();
     private final List<Socket> clients = new CopyOnWriteArrayList<>();

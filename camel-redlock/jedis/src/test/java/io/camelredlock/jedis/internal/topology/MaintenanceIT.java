@@ -253,7 +253,7 @@ class MaintenanceIT {
 
     private static void join(RedisNode replica, RedisNode master) {
         String busPort = master.ask(jedis -> jedis.configGet("cluster-announce-bus-port"))
-                .get("cluster-announce-bus-port");
+                .getOrDefault("cluster-announce-bus-port", "");
         replica.command("CLUSTER", "MEET", master.host(), "" + master.port(), busPort);
         String masterId = master.ask(Jedis::clusterMyId);
         String replicaId = replica.ask(Jedis::clusterMyId);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.DynamicTest;
 /** Runs scenarios side by side, because they mostly wait for timeouts. {@code -Dtopology.runs=20} repeats each. */
 public final class Scenarios {
 
+    /** One test, which starts and stops its own servers. */
     public interface Scenario {
         void run() throws Exception;
     }

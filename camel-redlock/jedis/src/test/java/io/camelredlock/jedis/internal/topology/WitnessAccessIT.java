@@ -44,7 +44,7 @@ class WitnessAccessIT {
 
     @TestFactory
     @Tag("servers")
-    List<DynamicTest> theUsersOfTheManualSuffice() {
+    List<DynamicTest> worksWithTheAclUsersOfTheManual() {
         return new Scenarios()
                 .add("Sentinel", () -> sentinelUsers(WitnessAccessIT::assertPermitted))
                 .add("cluster", () -> clusterUser(WitnessAccessIT::assertPermitted))

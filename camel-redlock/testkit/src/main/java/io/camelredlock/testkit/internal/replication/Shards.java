@@ -142,7 +142,7 @@ public abstract class Shards implements Replication, AutoCloseable {
             }
         }
         isolated.forEach(this::rejoin);
-        await("all witnesses agree and all replicas are in sync")
+        await("all agree on the masters and all replicas are in sync")
                 .until(() -> witnesses().stream().allMatch(this::seesAll) && shards().allMatch(this::resync));
     }
 
