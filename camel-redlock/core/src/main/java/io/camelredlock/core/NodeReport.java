@@ -8,8 +8,8 @@ import java.time.Duration;
  *
  * @param name the address
  * @param condition {@code ok}, or why the node does not vote
- * @param doubt why its grants may cause a takeover wait; empty if they do not, and with {@link Takeover#CLASSIC}
- * @param doubtfulFor how long the doubt lasts; zero if there is none or it does not pass by itself
+ * @param doubt why a lock that needs its vote has a takeover wait; empty if none has, and with {@link Takeover#CLASSIC}
+ * @param doubtfulFor how long that reason lasts; zero if there is none, or if it does not pass by itself
  * @param remark a warning that does not affect the vote, such as clients with different options; or empty
  */
 public record NodeReport(String name, String condition, String doubt, Duration doubtfulFor, String remark) {

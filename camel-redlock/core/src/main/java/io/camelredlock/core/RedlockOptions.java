@@ -11,14 +11,15 @@ import java.time.Duration;
  * Immutable; start from {@link #defaults()} or {@link #builder()}.
  *
  * @param ttl how long a node keeps a grant; at least 100 ms. Default 10 s
- * @param maxTtl the longest ttl that a lease may have; the same in all members, unless {@code mixedTtl} applies. Default: the ttl
+ * @param maxTtl the longest ttl that a lease of this member may have; the same in all members, unless {@code mixedTtl} applies.
+ *     Default: the ttl
  * @param previousMaxTtl the former {@code maxTtl} during a rolling change of it. While it is set, the ttl is at most the shorter of
  *     the two. Default: {@code maxTtl}
  * @param takeover the evidence that a new holder needs before it begins. Default guarded
  * @param driftFactor the part of {@code maxTtl} reserved for clocks that run at different rates, in [0.001, 0.5). Default 0.01
  * @param nodeTimeout how long one vote may take; at most a quarter of the ttl. Default ttl/20 within 50–500 ms
  * @param timeout how long {@code acquire} keeps trying. Default 30 s
- * @param retryCount the number of attempts after the first. Default {@link #UNLIMITED} within {@code timeout}
+ * @param retryCount the number of attempts after the first; split votes can add some. Default {@link #UNLIMITED} within {@code timeout}
  * @param retryDelay the pause between attempts when the engine cannot tell when the lock will be free; at least 1 ms. Default 200 ms
  * @param retryJitter the longest random addition to a pause, which spreads out contenders. Default 200 ms
  * @param extendPeriod how often the engine extends a lease. Default ttl/4
@@ -27,7 +28,7 @@ import java.time.Duration;
  * @param fencing whether grants carry a fencing token. Default true
  * @param notifications whether the nodes wake waiters. Default true
  * @param mixedTtl whether other members may use any ttl from {@link #SHORTEST_MIXED_TTL} to {@link #LONGEST_MIXED_TTL}. A takeover
- *     wait then lasts for the longest of them. The builder turns it on if the ttl lies in that range, neither {@code maxTtl} nor
+ *     wait then covers the longest of them, whatever {@code maxTtl} is. The builder turns it on if the ttl lies in that range, neither {@code maxTtl} nor
  *     {@code previousMaxTtl} is set, and {@code takeover} is not strict
  */
 public record RedlockOptions(
@@ -58,7 +59,7 @@ public record RedlockOptions(
     public static final Duration LONGEST_MIXED_TTL = Duration.ofSeconds(20);
 
     /** A node reports its clock in whole milliseconds, and its answer takes time to arrive. */
-    private static final Duration LEAST_CLOCK_ALLOWANCE = Duration.ofMillis(10);
+    private static final Duration LEAST_CLOCK_MARGIN = Duration.ofMillis(10);
 
     public RedlockOptions {
         OptionRules.atMost("maxTtl", maxTtl, "the limit", LeaseRequest.FOREVER);
@@ -174,18 +175,18 @@ public record RedlockOptions(
      * and 2 ms more.
      */
     public Duration drift() {
-        Duration least = Validity.drift(LEAST_CLOCK_ALLOWANCE, 1);
+        Duration least = Validity.drift(LEAST_CLOCK_MARGIN, 1);
         return longer(Validity.drift(longer(maxTtl, previousMaxTtl), driftFactor), least);
     }
 
-    /** The longest ttl that any member may use, and so the length of a takeover wait. */
+    /** The longest ttl that any member may use: 20 s with {@code mixedTtl}, otherwise the longer of the two {@code maxTtl}s. */
     public Duration longestMaxTtl() {
         return mixedTtl ? LONGEST_MIXED_TTL : longer(maxTtl, previousMaxTtl);
     }
 
     /**
      * The longest time for which any member can hold a lease without hearing from a node: {@link #longestMaxTtl} plus {@link #drift}.
-     * A takeover wait lasts so long.
+     * A takeover wait lasts at most so long, except after an address has moved.
      */
     public Duration longestHold() {
         return longestMaxTtl().plus(drift());
@@ -201,12 +202,12 @@ public record RedlockOptions(
     }
 
     /**
-     * An answer that takes longer than this, {@code driftFactor × maxTtl / 4} but at least 2.5 ms, does not tell whether the node's
-     * clock is right (S-T4). The durations of two samples add up to their error, which must stay within the tolerated step.
+     * The longest round trip whose reply shows the node's clock exactly enough: {@code driftFactor × maxTtl / 4}, but at least 2.5 ms.
+     * A slower reply could hide a clock step, so it can briefly delay a lock whose last holder did not release it (S-T4).
      */
     public Duration slowestLook() {
-        Duration allowance =
+        Duration margin =
                 Duration.ofNanos((long) (driftFactor * shortestMaxTtl().toNanos()));
-        return longer(allowance, LEAST_CLOCK_ALLOWANCE).dividedBy(4);
+        return longer(margin, LEAST_CLOCK_MARGIN).dividedBy(4);
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-/** When a new holder must wait for the longest ttl before it starts (S-T). */
+/** When a new holder must wait until earlier leases have ended (S-T). */
 public enum Takeover {
-    /** It waits unless a quorum of its grants comes from nodes that have kept their data and a steady clock. */
+    /** It waits unless a quorum of the nodes shows that no earlier lease can have lost its key there. */
     GUARDED,
     /** It always waits. Use this mode if you trust neither the data nor the clocks of the nodes. */
     STRICT,

@@ -86,7 +86,7 @@ final class LeaseScenes {
         threads.give("time", () -> engine.pass(SteppedEngine.TTL));
         threads.give("extends", () -> lease.extendAsync(SteppedEngine.TTL));
         threads.give("listens", () -> lease.addListener((lost, loss) -> results.add(loss)));
-        threads.give("looks", () -> looks(lease));
+        threads.give("reader", () -> read(lease));
         return () -> {
             Optional<Loss> loss = lease.loss();
             assertThat(lease.isValid()).isNotEqualTo(loss.isPresent());
@@ -94,7 +94,7 @@ final class LeaseScenes {
         };
     }
 
-    private static void looks(HeldLease lease) {
+    private static void read(HeldLease lease) {
         Optional<Loss> seen = lease.loss();
         if (seen.isPresent()) {
             assertThat(lease.isValid()).as("valid though it ended").isFalse();
@@ -111,7 +111,7 @@ final class LeaseScenes {
         threads.begin();
         threads.give("time", () -> {
             engine.pass(SteppedEngine.TTL);
-            looks(lease);
+            read(lease);
         });
         threads.give("releases", () -> release(lease));
         return () -> {

@@ -44,7 +44,7 @@ class LeaseTest {
     void aLeaseThatIsNotExtendedEndsAtItsDeadline() {
         Lease lease = hold(false);
 
-        cluster.pass(TTL.minusMillis(40)); // the allowance for drift is 1 % + 2 ms
+        cluster.pass(TTL.minusMillis(40)); // the drift is 1 % + 2 ms
         assertThat(lease.isValid()).isTrue();
         cluster.pass(Duration.ofMillis(10));
         assertThat(lease.isValid()).isFalse();

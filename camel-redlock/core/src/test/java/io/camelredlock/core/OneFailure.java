@@ -53,10 +53,10 @@ final class OneFailure {
     }
 
     /** Calls that the test itself causes do not count. */
-    <T> T unseen(Supplier<T> look) {
+    <T> T unseen(Supplier<T> query) {
         boolean before = armed;
         armed = false;
-        T seen = look.get();
+        T seen = query.get();
         armed = before;
         return seen;
     }

@@ -35,7 +35,7 @@ class RedlockOptionsTest {
                 refused("driftFactor 0.5 must lie in", b -> b.driftFactor(0.5)),
                 refused("driftFactor NaN must lie in", b -> b.driftFactor(Double.NaN)),
                 refused(
-                        "ttl PT1S must be at least 5 times the drift allowance PT1.002S",
+                        "ttl PT1S must be at least 5 times the drift margin PT1.002S",
                         b -> b.ttl(Duration.ofSeconds(1)).maxTtl(Duration.ofSeconds(100))),
                 refused(
                         "nodeTimeout PT3S must be at most a quarter of ttl, PT2.5S",
@@ -77,14 +77,14 @@ class RedlockOptionsTest {
         assertThat(RedlockOptions.defaults().drift()).hasMillis(102);
     }
 
-    @ParameterizedTest(name = "ttl {0} ms: {1} ms are given up, a look may take {2} µs")
+    @ParameterizedTest(name = "ttl {0} ms: {1} ms are given up, a reply may take {2} µs")
     @CsvSource({"100, 12, 2500", "1000, 12, 2500", "2000, 22, 5000"})
-    void aShortTtlGetsTheMinimumDrift(long ttl, long drift, long lookMicros) {
+    void aShortTtlGetsTheMinimumDrift(long ttl, long drift, long replyMicros) {
         RedlockOptions options =
                 RedlockOptions.builder().ttl(Duration.ofMillis(ttl)).build();
 
         assertThat(options.drift()).hasMillis(drift);
-        assertThat(options.slowestLook()).hasNanos(lookMicros * 1000);
+        assertThat(options.slowestLook()).hasNanos(replyMicros * 1000);
     }
 
     @Test

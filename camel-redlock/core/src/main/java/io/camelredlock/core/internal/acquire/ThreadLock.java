@@ -28,7 +28,7 @@ public final class ThreadLock implements Lock {
     private final String resource;
     private final ThreadHolds holds;
 
-    /** {@code once} makes exactly one attempt, whether or not the thread is interrupted. */
+    /** {@code once} tries once, whether or not the thread is interrupted. */
     public ThreadLock(
             Redlock redlock, Function<LeaseRequest, Optional<Lease>> once, String resource, ThreadHolds holds) {
         this.redlock = redlock;

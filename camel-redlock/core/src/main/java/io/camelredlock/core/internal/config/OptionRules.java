@@ -4,7 +4,7 @@ package io.camelredlock.core.internal.config;
 import io.camelredlock.core.RedlockOptions;
 import java.time.Duration;
 
-/** The checks options share, each with a message that names option, value and rule. */
+/** The checks that options share. Each message names the option, its value and the rule. */
 public final class OptionRules {
 
     private OptionRules() {}
@@ -28,11 +28,11 @@ public final class OptionRules {
         }
     }
 
-    /** A ttl must be long enough for the allowance for drift to be a small part of it. */
+    /** A ttl must be long enough for the drift to be a small part of it. */
     public static void ttl(Duration ttl, Duration drift) {
         atLeast("ttl", ttl, Duration.ofMillis(100));
         if (ttl.compareTo(drift.multipliedBy(5)) < 0) {
-            throw new IllegalArgumentException("ttl " + ttl + " must be at least 5 times the drift allowance " + drift
+            throw new IllegalArgumentException("ttl " + ttl + " must be at least 5 times the drift margin " + drift
                     + ", which follows from maxTtl and driftFactor");
         }
     }

@@ -31,6 +31,7 @@ final class ClockHistory {
     private final ClockLog log;
 
     private ClockSample last = ClockSample.NONE;
+    private ClockRise riseSinceStep;
     private GrantTrust afterGap = GrantTrust.CLEAN;
     private GrantTrust afterStep = GrantTrust.CLEAN;
 
@@ -40,11 +41,11 @@ final class ClockHistory {
         this.toleranceNanos = 2 * options.slowestLook().toNanos();
         this.longestGapNanos = options.shortestMaxTtl().dividedBy(2).toNanos();
         this.rise = new ClockRise(windowNanos, options.slowestLook().toNanos(), longestGapNanos);
+        this.riseSinceStep = rise.cleared();
         this.log = log;
     }
 
     void observe(ClockSample sample) {
-        rise.observe(sample);
         long endNanos = sample.receivedNanos() + windowNanos;
         if (isGapUntil(sample.receivedNanos())) {
             afterGap = GrantTrust.cleanFrom(endNanos, TakeoverCause.PAUSE, PAUSED);
@@ -52,8 +53,11 @@ final class ClockHistory {
         long stepNanos = last.nodeMillis() == 0 ? 0 : ClockSamples.leastStepNanos(last, sample);
         if (Math.abs(stepNanos) > toleranceNanos) {
             afterStep = GrantTrust.cleanFrom(endNanos, TakeoverCause.CLOCK_STEP, STEPPED);
+            riseSinceStep = rise.cleared();
             log.stepped(stepNanos, sample.receivedNanos());
         }
+        rise.observe(sample);
+        riseSinceStep.observe(sample);
         last = sample;
     }
 
@@ -61,9 +65,13 @@ final class ClockHistory {
         return last.nodeMillis() != 0 && nanos - last.sentNanos() > longestGapNanos;
     }
 
-    /** How much too old a time of the node's clock can look now. The drift of the holders covers a small rise. */
+    /** How much too old a time of the node's clock can look now. */
     long riseNanos() {
-        long nanos = rise.nanos();
+        return beyondTolerance(rise.nanos());
+    }
+
+    /** The drift of the holders covers a small rise. */
+    private long beyondTolerance(long nanos) {
         return nanos > toleranceNanos ? nanos : 0;
     }
 
@@ -81,13 +89,16 @@ final class ClockHistory {
         if (endMillis == 0) {
             return GrantTrust.CLEAN;
         }
-        GrantTrust gap = afterGap.at(grant.sentNanos());
-        if (endMillis > 0) {
-            return gap.orWorse(judgeEnd(grant.nodeMillis() - endMillis, riseNanos, grant));
-        }
-        // The end is unknown. The key may have expired just now, and any step of the clock may have been the last of
-        // several.
-        return afterStep.at(grant.sentNanos()).orWorse(gap).orWorse(judgeEnd(0, riseNanos, grant));
+        // If the end is unknown, the key may have expired just now, and a step may have been the last of several.
+        boolean isUnknown = endMillis < 0;
+        long agoMillis = isUnknown ? 0 : grant.nodeMillis() - endMillis;
+        // Whoever held before a step has stopped the longest hold after it, however large the step was.
+        GrantTrust byStep = afterStep
+                .at(grant.sentNanos())
+                .orWorse(judgeEnd(agoMillis, beyondTolerance(riseSinceStep.nanos()), grant));
+        GrantTrust trust =
+                isUnknown ? byStep : judgeEnd(agoMillis, riseNanos, grant).orBetter(byStep);
+        return afterGap.at(grant.sentNanos()).orWorse(trust);
     }
 
     /** The key ended {@code agoMillis} ago by the node's clock. By the holder's clock it may end as much later as the node's has risen. */
@@ -98,7 +109,7 @@ final class ClockHistory {
             return GrantTrust.CLEAN;
         }
         long endNanos = grant.receivedNanos() + Math.min(leftNanos, windowNanos);
-        if (isAhead) { // otherwise the node reports a vanished key, which takes longer
+        if (isAhead) { // For any other cause the node also reports a vanished key, whose wait is longer.
             return GrantTrust.cleanFrom(endNanos, TakeoverCause.FORCED_RELEASE, FORCED);
         }
         return afterStep.at(grant.sentNanos()).isClean()

@@ -119,7 +119,7 @@ class DeadOwnerTest {
         assertThat(redlock.leases()).isZero();
         assertThat(node.executed).contains(Verb.RELEASE);
         assertThat(time.timers())
-                .as("nobody looks after threads that hold nothing")
+                .as("no timer checks threads that hold nothing")
                 .isZero();
     }
 

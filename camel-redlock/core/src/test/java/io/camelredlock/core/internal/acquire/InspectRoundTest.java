@@ -93,8 +93,8 @@ class InspectRoundTest {
 
     @Test
     void anObserverBlocksNoLocalWaiter() {
-        LeaderElection looks = a.redlock().election("orders", new ElectionListener() {});
-        looks.disable(CompletableFuture.completedStage(null));
+        LeaderElection observer = a.redlock().election("orders", new ElectionListener() {});
+        observer.disable(CompletableFuture.completedStage(null));
         cluster.pass(Duration.ofSeconds(1));
         LeaderElection competes = a.redlock().election("orders", new ElectionListener() {});
 
@@ -102,6 +102,6 @@ class InspectRoundTest {
         cluster.pass(Duration.ofSeconds(1));
 
         assertThat(competes.isLeader()).isTrue();
-        assertThat(looks.isLeader()).isFalse();
+        assertThat(observer.isLeader()).isFalse();
     }
 }

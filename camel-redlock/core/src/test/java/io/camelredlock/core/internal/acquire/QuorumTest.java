@@ -113,7 +113,7 @@ class QuorumTest {
     }
 
     @Test
-    void contentionAndTroubleAreToldApart() {
+    void distinguishesAHeldLockFromFailedNodes() {
         ModelCluster cluster = new ModelCluster(3);
         Member a = cluster.member("a");
         cluster.servers().get(0).takeBy("x", ORDERS, Duration.ofSeconds(9));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WallClockTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ModelCluster cluster = new ModelCluster(3);
 
@@ -45,12 +45,12 @@ class WallClockTest {
         OwnClocks clocks = new OwnClocks(cluster, takeover, TTL);
         Member holder = cluster.member("a");
         cluster.pass(Duration.ofSeconds(10));
-        Lease held = cluster.await(contend(holder, PATIENCE)).orElseThrow();
+        Lease held = cluster.await(contend(holder, TIMEOUT)).orElseThrow();
         cluster.await(held.extendAsync(TTL));
         holder.links().forEach(link -> link.down(true));
         cluster.servers().forEach(ModelServer::flush);
 
-        CompletableFuture<Optional<Lease>> next = contend(clocks.member(), PATIENCE);
+        CompletableFuture<Optional<Lease>> next = contend(clocks.member(), TIMEOUT);
         cluster.pass(Duration.ofMillis(stepAfterMillis));
         assertThat(held.isValid()).as("when the clock steps").isTrue();
         clocks.stepWallClock(Duration.ofSeconds(stepSeconds)); // 5 s seem to end its own grants, too
@@ -59,7 +59,7 @@ class WallClockTest {
             assertThat(next).as("with %s left to the other", held.remaining()).isNotDone();
             cluster.pass(Duration.ofMillis(1));
         }
-        assertThat(cluster.await(next, PATIENCE).orElseThrow().isValid()).isTrue();
+        assertThat(cluster.await(next, TIMEOUT).orElseThrow().isValid()).isTrue();
     }
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class WallClockTest {
         OwnClocks clocks = new OwnClocks(cluster, takeover, TTL);
         Member holder = cluster.member("a");
         cluster.pass(Duration.ofSeconds(10));
-        Lease held = cluster.await(contend(holder, PATIENCE)).orElseThrow();
+        Lease held = cluster.await(contend(holder, TIMEOUT)).orElseThrow();
         holder.links().forEach(link -> link.down(true));
         cluster.pass(Duration.ofMillis(1_900));
 

@@ -81,15 +81,27 @@ class ClockHistoryTest {
     }
 
     @Test
-    void aStepCountsForTheLongestHold() {
+    void aStepCountsOnlyForTheLongestHoldAfterIt() {
         sampleUntil(0);
-        step = 3_000;
+        step = 3_600_000;
         sampleUntil(100);
 
-        sampleUntil(100 + WINDOW);
-        assertThat(waitIfJustEnded()).isPositive();
-        sampleUntil(2_200 + WINDOW);
+        sampleUntil(100 + WINDOW - 1_000);
+        assertThat(waitIfJustEnded()).isEqualTo(1_000);
+        sampleUntil(102 + WINDOW);
         assertThat(waitIfJustEnded()).isZero();
+    }
+
+    @Test
+    void aRiseAfterAStepOutlastsTheStep() {
+        sampleUntil(0);
+        step = 3_600_000;
+        sampleUntil(100);
+        sampleUntil(WINDOW - 1_000);
+
+        sample(WINDOW, WINDOW + 1_000);
+
+        assertThat(waitIfJustEnded()).isEqualTo(1_000 + DRIFT);
     }
 
     @ParameterizedTest

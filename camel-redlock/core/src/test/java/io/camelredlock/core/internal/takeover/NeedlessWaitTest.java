@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.takeover;
 
-import static io.camelredlock.core.internal.takeover.TakeoverScene.LONGEST_HOLD;
-import static io.camelredlock.core.internal.takeover.TakeoverScene.ORDERS;
-import static io.camelredlock.core.internal.takeover.TakeoverScene.cut;
-import static io.camelredlock.core.internal.takeover.TakeoverScene.ms;
+import static io.camelredlock.core.internal.takeover.TwoMembers.LONGEST_HOLD;
+import static io.camelredlock.core.internal.takeover.TwoMembers.ORDERS;
+import static io.camelredlock.core.internal.takeover.TwoMembers.cut;
+import static io.camelredlock.core.internal.takeover.TwoMembers.ms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
@@ -28,7 +28,7 @@ class NeedlessWaitTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aPauseDelaysNeitherReleasedNorNewNames(int nodes) {
-        TakeoverScene scene = new TakeoverScene(nodes);
+        TwoMembers scene = new TwoMembers(nodes);
         scene.timeToAcquire("orders");
 
         scene.pause(7_000);
@@ -41,7 +41,7 @@ class NeedlessWaitTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aLostConnectionDelaysNoReleasedName(int nodes) {
-        TakeoverScene scene = new TakeoverScene(nodes);
+        TwoMembers scene = new TwoMembers(nodes);
         scene.timeToAcquire("orders");
 
         cut(scene.b, true);
@@ -54,7 +54,7 @@ class NeedlessWaitTest {
 
     @Test
     void aPauseDelaysANameWhoseHolderOnceCrashedOnlyForTheRestOfTheLongestHold() {
-        TakeoverScene scene = new TakeoverScene(1);
+        TwoMembers scene = new TwoMembers(1);
         scene.holdAndCutOff();
         scene.pass(60_000);
         assertThat(scene.timeToAcquire("orders")).isLessThan(NO_WAIT);
@@ -68,7 +68,7 @@ class NeedlessWaitTest {
     @ParameterizedTest
     @CsvSource({"1, 70, 10", "1, 200, 10", "1, 70, 4", "3, 70, 10", "3, 200, 10", "3, 70, 4"})
     void aSlowLinkCostsOneRoundTrip(int nodes, long roundTrip, long ttlSeconds) {
-        TakeoverScene scene = new TakeoverScene(nodes, Duration.ofSeconds(ttlSeconds), Metrics.NONE);
+        TwoMembers scene = new TwoMembers(nodes, Duration.ofSeconds(ttlSeconds), Metrics.NONE);
         scene.b.links().forEach(link -> link.delay(ms(roundTrip / 2)));
         scene.pass(60_000);
 
@@ -80,7 +80,7 @@ class NeedlessWaitTest {
 
     @Test
     void onASlowLinkASingleAttemptSitsOutTheShortWaitForAnExpiredLock() {
-        TakeoverScene scene = new TakeoverScene(1);
+        TwoMembers scene = new TwoMembers(1);
         scene.b.link(0).delay(ms(100));
         scene.pass(60_000);
         scene.holdAndCutOff();
@@ -92,7 +92,7 @@ class NeedlessWaitTest {
 
     @Test
     void oneSlowReplyDoesNotDelayTheSuccessorOfACrashedHolder() {
-        TakeoverScene scene = new TakeoverScene(1);
+        TwoMembers scene = new TwoMembers(1);
         scene.holdAndCutOff();
         scene.pass(2_000);
         scene.pause(1_900); // The check at 2.5 s takes 1.4 s.
@@ -105,7 +105,7 @@ class NeedlessWaitTest {
     @ParameterizedTest
     @ValueSource(longs = {100, 3_600_000, -3_600_000})
     void aClockStepDelaysNoReleasedName(long step) {
-        TakeoverScene scene = new TakeoverScene(3);
+        TwoMembers scene = new TwoMembers(3);
         scene.timeToAcquire("orders");
 
         scene.stepClocks(step);
@@ -115,9 +115,24 @@ class NeedlessWaitTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"6500, 6200", "9000, 6200", "3600000, 20105"})
+    void aClockStepThatExpiresAKeyDelaysItsNameUntilTheLeaseHasEnded(long step, long atMostMillis) {
+        TwoMembers scene = new TwoMembers(3);
+        Lease first = scene.holdAndCutOff();
+        scene.pass(4_000);
+
+        scene.stepClocks(step);
+
+        assertThat(scene.cluster.holders("orders")).isZero();
+        assertThat(first.isValid()).isTrue();
+        assertThat(scene.timeToAcquire("orders")).isLessThan(ms(atMostMillis));
+        assertThat(first.isValid()).isFalse();
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aForcedReleaseDelaysOnlyItsOwnNameUntilTheLeaseHasEnded(int nodes) {
-        TakeoverScene scene = new TakeoverScene(nodes);
+        TwoMembers scene = new TwoMembers(nodes);
         Lease forced = scene.holdAndCutOff();
 
         assertThat(scene.cluster
@@ -133,7 +148,7 @@ class NeedlessWaitTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aKeyThatVanishedEarlierCostsOnlyTheRestOfTheLongestHold(int nodes) {
-        TakeoverScene scene = new TakeoverScene(nodes);
+        TwoMembers scene = new TwoMembers(nodes);
         scene.holdAndCutOff();
         scene.eachServer(server -> server.delete(ORDERS));
         LeaseRequest once = scene.b.redlock().request("orders").timeout(Duration.ZERO);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.takeover;
 
-import static io.camelredlock.core.internal.takeover.TakeoverScene.LONGEST_HOLD;
-import static io.camelredlock.core.internal.takeover.TakeoverScene.ORDERS;
-import static io.camelredlock.core.internal.takeover.TakeoverScene.ms;
+import static io.camelredlock.core.internal.takeover.TwoMembers.LONGEST_HOLD;
+import static io.camelredlock.core.internal.takeover.TwoMembers.ORDERS;
+import static io.camelredlock.core.internal.takeover.TwoMembers.ms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
@@ -35,14 +35,14 @@ class TakeoverDelaysTest {
         }
     };
 
-    private TakeoverScene scene(int nodes) {
-        TakeoverScene scene = new TakeoverScene(nodes, Duration.ofSeconds(10), metrics);
+    private TwoMembers scene(int nodes) {
+        TwoMembers scene = new TwoMembers(nodes, Duration.ofSeconds(10), metrics);
         scene.pass(1);
-        TakeoverScene.cut(scene.a, true); // Only b logs.
+        TwoMembers.cut(scene.a, true); // Only b logs.
         return scene;
     }
 
-    private static Throwable tryInVain(TakeoverScene scene, String name) {
+    private static Throwable tryInVain(TwoMembers scene, String name) {
         Redlock redlock = scene.b.redlock();
         return scene.cluster.awaitFailure(
                 redlock.acquireAsync(redlock.request(name).timeout(Duration.ZERO)));
@@ -51,7 +51,7 @@ class TakeoverDelaysTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void logsOneLineForARestartHoweverManyLocksWait(int nodes) {
-        TakeoverScene scene = scene(nodes);
+        TwoMembers scene = scene(nodes);
         try (InfoLog log = new InfoLog(TakeoverDelays.class)) {
             scene.eachServer(ModelServer::forget);
             scene.pass(2_600);
@@ -77,12 +77,12 @@ class TakeoverDelaysTest {
 
     @Test
     void showsTheCauseAndTheTimeLeftUntilTheWaitIsOver() {
-        TakeoverScene scene = scene(1);
+        TwoMembers scene = scene(1);
         Redlock redlock = scene.b.redlock();
         assertThat(redlock.takeoverDelay()).isEmpty();
 
         scene.eachServer(ModelServer::flush);
-        scene.eachServer(TakeoverScene::mark);
+        scene.eachServer(TwoMembers::mark);
         scene.cluster.await(redlock.inspectAsync("orders"));
         scene.pass(15_000);
 
@@ -99,7 +99,7 @@ class TakeoverDelaysTest {
 
     @Test
     void aRestartOfAMinorityShowsOnlyOnceItsVoteIsNeeded() {
-        TakeoverScene scene = scene(3);
+        TwoMembers scene = scene(3);
         try (InfoLog log = new InfoLog(TakeoverDelays.class)) {
             scene.cluster.servers().get(0).forget();
             scene.pass(5_100);
@@ -117,7 +117,7 @@ class TakeoverDelaysTest {
 
     @Test
     void aPauseConcernsOnlySomeLocksAndLeavesTheNodeWell() {
-        TakeoverScene scene = scene(1);
+        TwoMembers scene = scene(1);
 
         scene.pause(7_000);
 
@@ -128,7 +128,7 @@ class TakeoverDelaysTest {
 
     @Test
     void countsEachCallerThatGivesUpOnce() {
-        TakeoverScene scene = scene(3);
+        TwoMembers scene = scene(3);
         scene.acquire(scene.b, "orders").abandon();
         scene.cluster.await(scene.b.redlock().forceReleaseAsync(ORDERS));
 
@@ -143,7 +143,7 @@ class TakeoverDelaysTest {
 
     @Test
     void logsAClockStepWithNodeAndSizeOnceAMinute() {
-        TakeoverScene scene = scene(1);
+        TwoMembers scene = scene(1);
         try (InfoLog log = new InfoLog(ClockLog.class)) {
             scene.pause(7_000);
             assertThat(log.lines()).as("a pause is no step").isEmpty();

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Two members on model servers. Both have watched the servers for longer than any lease lasts. */
-final class TakeoverScene {
+final class TwoMembers {
 
     static final Resource ORDERS = Resource.lock("orders");
 
@@ -26,12 +26,12 @@ final class TakeoverScene {
     final Member a;
     final Member b;
 
-    TakeoverScene(int nodes) {
+    TwoMembers(int nodes) {
         this(nodes, Duration.ofSeconds(10), Metrics.NONE);
     }
 
     /** The metrics are those of {@link #b}. */
-    TakeoverScene(int nodes, Duration ttl, Metrics metrics) {
+    TwoMembers(int nodes, Duration ttl, Metrics metrics) {
         cluster = new ModelCluster(nodes);
         a = cluster.member("a", RedlockOptions.builder().ttl(ttl));
         b = cluster.member("b", RedlockOptions.builder().ttl(ttl), metrics);
