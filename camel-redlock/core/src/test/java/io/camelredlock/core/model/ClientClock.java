@@ -45,7 +45,7 @@ public final class ClientClock implements Ticker, Scheduler {
     }
 
     /** Runs the task periodically until the process is killed. */
-    void repeat(Runnable task, long periodNanos) {
+    public void repeat(Runnable task, long periodNanos) {
         time.background(
                 () -> {
                     if (!isPaused()) {

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.RedlockOptions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +21,12 @@ public final class ModelGroup {
         /** Five Sentinels, of which clients list three. */
         SENTINEL(5, 3),
         CLUSTER(6, 6),
-        ADDRESS(0, 0);
+        /** An address that follows the master. Clients set {@code addressLag}. */
+        ADDRESS(0, 0),
+        /** The same with default options. */
+        ADDRESS_BY_DEFAULT(0, 0),
+        /** An address that never moves, with default options. */
+        FIXED(0, 0);
 
         private final int witnesses;
         private final int listed;
@@ -26,6 +34,10 @@ public final class ModelGroup {
         Kind(int witnesses, int listed) {
             this.witnesses = witnesses;
             this.listed = listed;
+        }
+
+        public boolean hasWitnesses() {
+            return witnesses > 0;
         }
     }
 
@@ -39,6 +51,9 @@ public final class ModelGroup {
     private final Kind kind;
     private final List<Master> masters = new ArrayList<>();
     private final List<ModelWitness> witnesses;
+    private final Set<ModelServer> withoutReplica = new HashSet<>();
+    private final Map<ModelServer, Long> usedNanos = new HashMap<>();
+    private final List<ModelServer> servers;
     private ModelServer standby;
 
     public ModelGroup(VirtualTime time, Kind kind, ModelServer first) {
@@ -50,22 +65,15 @@ public final class ModelGroup {
                 .limit(kind.witnesses)
                 .toList();
         standby = first.newReplica();
+        servers = List.of(first, standby);
+        converge();
     }
 
-    /** Makes a client's connection follow this group's master. */
-    public void route(ModelNode link, ClientClock clock, RedlockOptions options) {
-        if (kind == Kind.ADDRESS) {
-            new ModelAddressRoute(this, link, clock, options).start();
-        } else {
-            new ModelWitnessRoute(this, listed(), link, clock).start(options);
-        }
-    }
-
-    Kind kind() {
+    public Kind kind() {
         return kind;
     }
 
-    VirtualTime time() {
+    public VirtualTime time() {
         return time;
     }
 
@@ -73,12 +81,17 @@ public final class ModelGroup {
         return masters.get(masters.size() - 1);
     }
 
-    Master masterAt(long nanos) {
+    public Master masterAt(long nanos) {
         int epoch = masters.size() - 1;
         while (epoch > 0 && masters.get(epoch).sinceNanos() > nanos) {
             epoch--;
         }
         return masters.get(epoch);
+    }
+
+    /** Both servers, in a fixed order. */
+    public List<ModelServer> servers() {
+        return servers;
     }
 
     /** The replica, or the replaced master. */
@@ -98,18 +111,31 @@ public final class ModelGroup {
     /** The standby becomes a replica, if it is none yet, and catches up. It misses all later writes. */
     public void demote() {
         standby.replicate(master().server());
+        withoutReplica.remove(standby);
+    }
+
+    /** Records that a client uses the server. */
+    public void use(ModelServer server) {
+        usedNanos.put(server, time.nanos());
+    }
+
+    public long idleMillis(ModelServer server) {
+        return (time.nanos() - usedNanos.getOrDefault(server, 0L)) / 1_000_000;
+    }
+
+    /** Whether the server was replaced, and has not been a replica since. */
+    public boolean hasLostReplicas(ModelServer server) {
+        return withoutReplica.contains(server);
     }
 
     /**
      * Makes the standby the master without telling any witness. A replaced master that was never demoted returns with its old data
-     * and identity. Behind one address no client could detect that, so there it is demoted first.
+     * and identity.
      */
     public Master failOver() {
-        if (kind == Kind.ADDRESS && !standby.isReplica()) {
-            demote();
-        }
         ModelServer next = standby;
         standby = master().server();
+        withoutReplica.add(standby);
         next.promote();
         masters.add(new Master(next, masters.size(), time.nanos()));
         return master();

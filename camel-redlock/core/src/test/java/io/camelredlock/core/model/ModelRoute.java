@@ -5,7 +5,7 @@ import io.camelredlock.core.Mandate;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the server that a {@link ModelNode} connects to. It stands in for the topology code of the Jedis module. */
+/** Chooses the server that a {@link ModelNode} connects to. The tests of the Jedis module implement it with the shipped decisions. */
 public interface ModelRoute {
 
     /** The route to a server that is never replaced. */
@@ -26,13 +26,8 @@ public interface ModelRoute {
     /** Delays the answers of each witness, or of the name service (number 0). A negative delay loses the answer. */
     default void delayAnswers(IntToLongFunction nanosByWitness) {}
 
-    /** The mandate of a reply that shows a promotion. */
-    default Mandate onPromotedServer(Mandate sentWith) {
+    /** Runs on the master just before each command of the present connection, and returns the mandate of the reply. */
+    default Mandate arrive(ModelServer server, Mandate sentWith) {
         return sentWith;
-    }
-
-    /** Whether the client may write the marker (S-M3). With an expired mandate it would undo the marker of a later epoch for ever. */
-    default boolean mayMark() {
-        return true;
     }
 }

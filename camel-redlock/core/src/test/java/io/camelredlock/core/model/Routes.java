@@ -4,14 +4,19 @@ package io.camelredlock.core.model;
 import io.camelredlock.core.RedlockOptions;
 import java.util.List;
 
-/** Gives the connections of a client their {@link ModelRoute}s. The tests of the Jedis module implement it with the shipped decisions. */
+/** Adds the decisions of the Jedis module to the connections of a client. The tests of that module implement it. */
 public interface Routes {
 
-    /** For schedules whose servers are never replaced. */
-    Routes NONE = (groups, links, clock, options) -> {
-        throw new IllegalStateException("This schedule needs the routes of the Jedis module");
-    };
+    /** For schedules that need none of these decisions. */
+    Routes NONE = new Routes() {};
 
     /** Makes each link follow the master of the group at the same index. */
-    void follow(List<ModelGroup> groups, List<ModelNode> links, ClientClock clock, RedlockOptions options);
+    default void follow(List<ModelGroup> groups, List<ModelNode> links, ClientClock clock, RedlockOptions options) {
+        throw new UnsupportedOperationException("Only the tests of the Jedis module can follow a master");
+    }
+
+    /** Makes the link check its server for evictions. */
+    default void checkEvictions(ModelNode link) {
+        throw new UnsupportedOperationException("Only the tests of the Jedis module can check for evictions");
+    }
 }

@@ -26,7 +26,7 @@ enum Mutant {
             "if (!copies.wasIssued(node)) {",
             "if (!copies.wasIssued(node) || node >= nodes.size() / 2 + 1) {",
             "QuorumTest#nodesThatFellSilentAreReleasedToo"),
-    NO_WAIT("TakeoverRule", "if (quorum.isReachedBy(evident(grants))) {", "if (waitNanos > 0) {", "GUARDED"),
+    NO_WAIT("TakeoverRule", "if (quorum.isReachedBy(clean(grants)) ||", "if (waitNanos > 0 ||", "GUARDED"),
     WAIT_ENDED_EARLY(
             "TakeoverRule",
             "long end = lastGrantNanos + waitNanos;",
@@ -41,29 +41,16 @@ enum Mutant {
             "TakeoverWait",
             "> trust.rule().waitNanos()",
             "> Long.MAX_VALUE",
-            "StuckTakeoverTest#aWaitThatCannotMintStartsOver"),
-    CLOCK_GUARD_OFF(
-            "ClockSkewDetector",
-            "if (!hasGap && !steppedBack && spread() <= toleranceNanos) {",
-            "if (toleranceNanos > 0) {",
-            "GUARDED"),
+            "StuckTakeoverTest#waitThatCannotMintStartsOver"),
     PROCESSES_START_RIGHT_AFTER_A_STEP(
-            "Faults", "quietUntil = time.nanos() + windowNanos;", "quietUntil = time.nanos();", "GUARDED"),
-    VANISHED_KEYS_IGNORED(
-            "NodeHistory",
-            "if (shown.vanished() || (vanished && isWithinWindow(vanishedNanos, atNanos))) {",
-            "if (atNanos < 0) {",
-            "GUARDED"),
+            "ClockSteps", "quietUntil = Math.max(quietUntil, at + windowNanos);", "", "GUARDED"),
+    VANISHED_KEYS_IGNORED("NodeHistory", "if (shown.vanished()) {", "if (false) {", "GUARDED"),
     VANISHED_KEYS_FORGOTTEN_BY_RELEASE(
             "ModelScript",
             "new ModelStore.Meta(meta.counter(), \"\", 0, meta.vanishedMillis())",
             "new ModelStore.Meta(meta.counter(), \"\", 0, 0)",
             "GUARDED"),
-    NEW_DATA_TAKEN_FOR_OLD(
-            "NodeHistory",
-            "if (!Incarnations.isContinuedBy(known, incarnation)) {",
-            "if (!Incarnations.isKnown(known)) {",
-            "GUARDED"),
+    NEW_DATA_TAKEN_FOR_OLD("NodeHistory", "afterNewData = youthNanos < 0", "afterNewData = true", "GUARDED"),
     REWOUND_GRANTS_COUNT(
             "LeaseCopies",
             "if (!Incarnations.isContinuedBy(incarnations[node], incarnation)) {",
@@ -105,11 +92,6 @@ enum Mutant {
             "return true;",
             "FencingTest#theFirstExtensionThatReachesANodeRaisesItsCounter"),
     ANY_WALL_CLOCK_BELIEVED("ModelScript", "Math.min(proposal, (now + slack) * 1024 + 1023)", "proposal", "STRICT"),
-    STEP_UNDONE_UNSEEN(
-            "ClockSkewDetector",
-            "!hasGap && !steppedBack && spread()",
-            "!hasGap && spread()",
-            "NodeHistoryTest#undoingAStepIsAnotherStep"),
     TWO_REASONS_FOR_ONE_END(
             "LeaseState",
             "if (loss.compareAndSet(null, why)) {",
@@ -130,11 +112,6 @@ enum Mutant {
     OUTDATED_HEAL_COUNTS(
             "LeaseCopies", " && current(node).contains(under)", "", "LeaseCopiesTest#anOutdatedHealDoesNotCount"),
     HEALED_AFTER_THE_END("Healer", "|| !lease.isValid()", "", "CommandsAfterReleaseTest#nothingIsSentAfterAHandover"),
-    RECHECK_IGNORES_CHANGED_DATA(
-            "ClockRecheck",
-            "return Votes.ifKept(vote, grants.isSameData(node, vote));",
-            "return vote;",
-            "AcquireAttemptTest#aGrantRestoredBeforeTheRecheckDoesNotCount"),
     EARLY_TIMER_ENDS_THE_WAIT(
             "TakeoverWait",
             "if (leftNanos() > 0) {",
@@ -149,8 +126,8 @@ enum Mutant {
             "AcquireAttemptTest#aPauseDuringTheRaiseFailsTheAttempt"),
     LAST_SECOND_OF_A_VANISHED_KEY_IGNORED(
             "ModelScript",
-            "vanishedMillis() > now + CACHED_CLOCK_MILLIS;",
-            "vanishedMillis() > now + 1_000;",
+            "end > now + CACHED_CLOCK_MILLIS &&",
+            "end > now + 1_000 &&",
             "AcquireAttemptTest#aKeyThatVanishedShortlyBeforeItsEndIsWaitedFor"),
     FORCE_REMOVES_A_LATER_HOLDER("ModelScript", "(command.tokens().isEmpty() ||", "(true ||", "GUARDED"),
     FORCE_LEAVES_NO_EVIDENCE(

@@ -8,7 +8,8 @@ class MutantsTest extends MutationTesting {
 
     @Override
     protected Stream<Mutation> mutations() {
-        return Stream.of(Stream.of(Mutant.values()).map(Mutant::mutation), FailoverMutants.IN_THE_ENGINE.stream())
-                .flatMap(s -> s);
+        return Stream.concat(
+                Stream.of(Mutant.values()).map(Mutant::mutation),
+                Stream.concat(WaitMutants.UNSAFE.stream(), WaitMutants.SLOW.stream()));
     }
 }

@@ -57,7 +57,9 @@ final class ClockSteps {
     void any(ModelServer server) {
         long millis = drawMillis();
         int kind = random.nextInt(16);
-        if (kind == 0) {
+        if (kind == 0
+                && !world.extras().contains(Extra.SENTINEL)
+                && !world.extras().contains(Extra.CLUSTER)) {
             stepByDays(server);
         } else if (step(server, kind < 9 ? millis : -millis) && kind < 3) {
             long delay = random.nextLong(spacingNanos());
@@ -96,11 +98,15 @@ final class ClockSteps {
         }
     }
 
-    /** Nodes whose clocks differ by days form no quorum (S-F1), so all others catch up. */
+    /** Nodes whose clocks differ by days form no quorum (S-F1), so all others catch up as soon as they may step. */
     void end() {
         Duration most = daysAhead.values().stream().max(Duration::compareTo).orElse(Duration.ZERO);
         for (ModelServer server : world.servers()) {
-            server.stepClock(most.minus(daysAhead.getOrDefault(server, Duration.ZERO)));
+            long behind =
+                    most.minus(daysAhead.getOrDefault(server, Duration.ZERO)).toMillis();
+            for (int tries = 0; behind > 0 && tries < 1_000 && !step(server, behind); tries++) {
+                world.time().pass(Duration.ofNanos(windowNanos / 8));
+            }
         }
     }
 }

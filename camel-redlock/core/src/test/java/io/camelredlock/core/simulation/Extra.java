@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Optional features of a {@link Simulation}. Each is drawn for one schedule in eight, from a separate random source so that
+ * Optional features of a {@link Simulation}. Each is drawn for one schedule in eight or sixteen, from a separate random source so that
  * the other faults stay as frequent.
  */
 public enum Extra {
@@ -39,6 +39,10 @@ public enum Extra {
     CLUSTER,
     /** Each node is one address that follows its master. */
     ADDRESS,
+    /** The nodes have run for a day, have no marker and have never served a lock. */
+    UNUSED_SERVERS,
+    /** The nodes evict keys of all kinds. */
+    EVICTIONS,
     /** Each hand-over string reaches all processes at the same moment. */
     RIVAL_ADOPTERS,
     /** Two faults hit the same nodes while one process cannot reach them. The ttls lie between 5 and 20 s. */
@@ -50,12 +54,15 @@ public enum Extra {
 
     private static final int ONE_IN = 8;
 
+    /** These take most time, so they are half as frequent. */
+    private static final Set<Extra> RARE = EnumSet.range(SENTINEL, UNUSED_SERVERS);
+
     /** Draws the extras for this seed. */
     static Set<Extra> draw(long seed) {
         SplittableRandom random = new SplittableRandom(31 * seed);
         Set<Extra> drawn = EnumSet.noneOf(Extra.class);
         for (Extra extra : values()) {
-            if (random.nextInt(ONE_IN) == 0) {
+            if (random.nextInt(RARE.contains(extra) ? 2 * ONE_IN : ONE_IN) == 0) {
                 drawn.add(extra);
             }
         }

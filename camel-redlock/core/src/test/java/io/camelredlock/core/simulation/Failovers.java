@@ -7,6 +7,7 @@ import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.ModelWitness;
 import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -39,14 +40,20 @@ final class Failovers {
     }
 
     void begin() {
-        repeat(random.nextBoolean() ? 4 : 12, this::failOver);
+        if (kind == ModelGroup.Kind.FIXED) {
+            return;
+        }
+        repeat(random.nextBoolean() ? 4 : kind.hasWitnesses() ? 12 : 24, this::failOver);
         repeat(1, this::replicate);
         repeat(2, this::misinformClient);
         if (kind == ModelGroup.Kind.SENTINEL) {
             repeat(4, this::restartSentinel);
+            repeat(4, this::resetSentinel);
             repeat(1, this::greet);
         } else if (kind == ModelGroup.Kind.CLUSTER) {
             repeat(12, this::migrate);
+        } else {
+            repeat(4, this::swingBack);
         }
     }
 
@@ -65,7 +72,7 @@ final class Failovers {
     }
 
     private void failOver(ModelGroup group) {
-        world.figures().count(kind == ModelGroup.Kind.ADDRESS ? Figure.ADDRESS_MOVED : Figure.FAILED_OVER);
+        world.figures().count(kind.hasWitnesses() ? Figure.FAILED_OVER : Figure.ADDRESS_MOVED);
         boolean isShared = twoCellsShareAShard && groups.indexOf(group) < 2;
         (isShared ? groups.subList(0, 2) : List.of(group)).forEach(this::promote);
     }
@@ -74,15 +81,37 @@ final class Failovers {
         if (random.nextBoolean()) {
             replicate(group);
         }
-        if (kind != ModelGroup.Kind.ADDRESS && !group.standby().isReplica()) {
-            world.figures().count(Figure.MASTER_NAMED_AGAIN);
+        if (!kind.hasWitnesses() && !mayReturn(group)) {
+            group.demote();
+        }
+        if (!group.standby().isReplica()) {
+            world.figures().count(kind.hasWitnesses() ? Figure.MASTER_NAMED_AGAIN : Figure.ADDRESS_RETURNED);
         }
         ModelGroup.Master master = group.failOver();
         world.servers().set(groups.indexOf(group), master.server());
         for (ModelWitness witness : group.witnesses()) {
             within(random.nextInt(3) == 0 ? 5 : 0.1, () -> witness.learn(master));
         }
-        within(random.nextInt(3) == 0 ? 0.1 : 12, group::demote);
+        if (kind.hasWitnesses() || random.nextBoolean()) {
+            within(random.nextInt(3) == 0 ? 0.1 : 12, group::demote);
+        }
+    }
+
+    /**
+     * An address returns to a master that was never demoted only where a new member can see that (S-D4): all clients have left that
+     * server for the longest hold. With default options a flush would erase the record of the return.
+     */
+    private boolean mayReturn(ModelGroup group) {
+        Duration probe = Collections.max(List.of(window, Duration.ofSeconds(4)));
+        long leftNanos = ModelGroup.ADDRESS_LAG.plus(probe).plus(window).toNanos() / 50 * 51;
+        return kind == ModelGroup.Kind.ADDRESS
+                && world.time().nanos() - group.master().sinceNanos() > leftNanos;
+    }
+
+    private void swingBack(ModelGroup group) {
+        if (!group.standby().isReplica() && mayReturn(group)) {
+            failOver(group);
+        }
     }
 
     private void replicate(ModelGroup group) {
@@ -118,6 +147,11 @@ final class Failovers {
             any(group.listed()).restart(group.listed(), window);
             world.figures().count(Figure.SENTINEL_RESTARTED);
         }
+    }
+
+    private void resetSentinel(ModelGroup group) {
+        any(group.listed()).reset();
+        world.figures().count(Figure.SENTINEL_RESET);
     }
 
     private void greet(ModelGroup group) {

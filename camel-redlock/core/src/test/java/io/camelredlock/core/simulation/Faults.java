@@ -147,6 +147,17 @@ final class Faults {
             steps.any(server);
             return;
         }
+        if (world.extras().contains(Extra.EVICTIONS) && random.nextBoolean()) {
+            evict(server);
+            return;
+        }
+        if (world.extras().contains(Extra.UNUSED_SERVERS)
+                && !world.extras().contains(Extra.EVICTIONS)
+                && random.nextInt(4) == 0) {
+            server.flush();
+            resetStatistics(server);
+            return;
+        }
         if (random.nextInt(8) == 0) {
             server.save(); // does no harm before it is read again
             return;
@@ -162,6 +173,16 @@ final class Faults {
             case KEY_DELETED -> server.delete(world.lock());
             default -> server.deleteAll(world.lock());
         }
+    }
+
+    private void evict(ModelServer server) {
+        server.evict(world.lock(), random.nextBoolean() ? ModelServer.KEY_AND_HASH : random.nextInt(16));
+        figures.count(Figure.KEY_EVICTED);
+    }
+
+    private void resetStatistics(ModelServer server) {
+        server.stats().reset();
+        figures.count(Figure.STATISTICS_RESET);
     }
 
     /** One of the faults in this range, which is counted. */

@@ -41,9 +41,14 @@ public final class Figures {
         FAILED_OVER,
         MASTER_NAMED_AGAIN,
         SENTINEL_RESTARTED,
+        SENTINEL_RESET,
         SLOT_MIGRATED,
         ADDRESS_MOVED,
+        ADDRESS_RETURNED,
         CLIENT_MISINFORMED,
+        NODE_UNUSED,
+        KEY_EVICTED,
+        STATISTICS_RESET,
         NODE_RESTARTED_EMPTY,
         NODE_RESTARTED,
         NODE_REWOUND,
@@ -58,6 +63,11 @@ public final class Figures {
 
         boolean isFault() {
             return compareTo(NODE_FROZEN) >= 0;
+        }
+
+        /** Whether it occurs only in schedules that run decisions of the Jedis module. */
+        public boolean needsRoutes() {
+            return compareTo(FAILED_OVER) >= 0 && compareTo(STATISTICS_RESET) <= 0;
         }
 
         /** Whether data is lost, or a clock lies. */
@@ -86,7 +96,7 @@ public final class Figures {
 
     /** Whether a node has lost data, was replaced or has stepped its clock. */
     boolean hasDisturbedNodes() {
-        for (int i = Figure.NODE_RESTARTED_EMPTY.ordinal(); i < counts.length; i++) {
+        for (int i = Figure.KEY_EVICTED.ordinal(); i < counts.length; i++) {
             if (counts[i] > 0) {
                 return true;
             }

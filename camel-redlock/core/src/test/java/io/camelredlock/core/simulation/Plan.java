@@ -4,7 +4,6 @@ package io.camelredlock.core.simulation;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelGroup;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,17 +19,37 @@ public record Plan(long seed, Takeover takeover, boolean nodesForget, Set<Extra>
         return new Plan(seed, takeover, takeover != Takeover.CLASSIC, chosen);
     }
 
-    /** The first topology among the extras, or null for independent servers. */
+    /** Whether the schedule has this extra, and its nodes may lose data. */
+    boolean risks(Extra extra) {
+        return nodesForget && extras.contains(extra);
+    }
+
+    /** The first topology among the extras, or null if the clients are wired to their servers. */
     ModelGroup.@Nullable Kind topology() {
-        return Stream.of(ModelGroup.Kind.values())
-                .filter(kind -> nodesForget && extras.contains(Extra.valueOf(kind.name())))
-                .findFirst()
-                .orElse(null);
+        if (risks(Extra.SENTINEL)) {
+            return ModelGroup.Kind.SENTINEL;
+        }
+        if (risks(Extra.CLUSTER)) {
+            return ModelGroup.Kind.CLUSTER;
+        }
+        if (risks(Extra.ADDRESS)) {
+            return seed % 7 == 0 ? ModelGroup.Kind.ADDRESS_BY_DEFAULT : ModelGroup.Kind.ADDRESS;
+        }
+        return risks(Extra.UNUSED_SERVERS) ? ModelGroup.Kind.FIXED : null;
+    }
+
+    /** A client cannot detect a step on a server that it is not connected to, and S-D3 trusts the age of a marker. */
+    boolean mayStepClocks() {
+        ModelGroup.Kind kind = topology();
+        return nodesForget
+                && (kind == null
+                        || kind == ModelGroup.Kind.FIXED
+                        || (takeover == Takeover.STRICT && kind.hasWitnesses()));
     }
 
     /** Whether the schedule runs decisions of the Jedis module, which the tests of the core cannot reach. */
     public boolean needsRoutes() {
-        return topology() != null;
+        return topology() != null || risks(Extra.EVICTIONS);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +39,21 @@ final class Recovery {
     static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
         Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : options.longestHold();
-        Duration lag = topology == ModelGroup.Kind.ADDRESS
-                ? options.longestMaxTtl().plus(ModelGroup.ADDRESS_LAG)
-                : Duration.ZERO;
-        return leftOver.plus(takeover).plus(lag).plus(ATTEMPTS);
+        return leftOver.plus(takeover)
+                .plus(topology == null ? Duration.ZERO : lag(options, topology))
+                .plus(ATTEMPTS);
+    }
+
+    /** The time until a restarted Sentinel counts (S-M5), or until all clients have left the former master of an address (S-D3). */
+    private static Duration lag(RedlockOptions options, ModelGroup.Kind topology) {
+        Duration probe = Collections.max(List.of(options.longestMaxTtl(), Duration.ofSeconds(4)));
+        return switch (topology) {
+            case SENTINEL -> options.longestHold();
+            case CLUSTER -> Duration.ZERO;
+            case ADDRESS -> probe.plus(ModelGroup.ADDRESS_LAG);
+            // On a fixed address, a restart and a clock step together can look like a return (S-D4).
+            case ADDRESS_BY_DEFAULT, FIXED -> probe.plusSeconds(60);
+        };
     }
 
     /** Makes a quorum healthy that excludes the {@code misled} nodes. If {@code othersDie}, the remaining nodes fall silent. */

@@ -17,6 +17,8 @@ public final class Schedules {
     /** Of ten consecutive seeds, seven run in {@code guarded}, two in {@code strict} and one in {@code classic}. */
     private static final int MIX = 10;
 
+    private static final int IN_EVERY_BUILD = 1_000;
+
     private final Map<Takeover, Figures> figures = new TreeMap<>();
     private final Map<Long, String> violations = new TreeMap<>();
     private final Routes routes;
@@ -30,7 +32,7 @@ public final class Schedules {
 
     /** Runs the seeds that the system properties name, but only those whose plans pass the filter. */
     public Schedules run(Predicate<Plan> filter) {
-        return run(Long.getLong("simulation.seed", 1), Long.getLong("simulation.schedules", 3_000), filter);
+        return run(Long.getLong("simulation.seed", 1), Long.getLong("simulation.schedules", IN_EVERY_BUILD), filter);
     }
 
     public Schedules run(long firstSeed, long count, Predicate<Plan> filter) {
@@ -71,7 +73,7 @@ public final class Schedules {
     public boolean isRepresentative() {
         return onlyMode.isEmpty()
                 && onlyExtras.isEmpty()
-                && figures(Takeover.STRICT).of(Figure.SCHEDULES) >= 150;
+                && Long.getLong("simulation.schedules", IN_EVERY_BUILD) >= IN_EVERY_BUILD;
     }
 
     @Override

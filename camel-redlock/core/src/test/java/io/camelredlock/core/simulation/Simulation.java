@@ -45,7 +45,7 @@ final class Simulation {
     private final ExtraFaults extraFaults;
     private final ClockSteps steps;
     private final DoubleFaults doubleFaults;
-    private final boolean hasDoubleFaults;
+    private final Plan plan;
     private final SimulatedClient.World world;
     private final boolean clocksStep;
     private final long wallOffMillis;
@@ -61,9 +61,9 @@ final class Simulation {
         Set<Extra> extras = plan.extras();
         random = new SplittableRandom(plan.seed());
         extraRandom = new SplittableRandom(~plan.seed());
-        hasDoubleFaults = nodesForget && extras.contains(Extra.DOUBLE_FAULTS);
+        this.plan = plan;
         boolean byDefault = takeover != Takeover.STRICT
-                && (hasDoubleFaults || (extras.contains(Extra.MIXED_TTL) && random.nextBoolean()));
+                && (plan.risks(Extra.DOUBLE_FAULTS) || (extras.contains(Extra.MIXED_TTL) && random.nextBoolean()));
         Duration ttl = byDefault ? RedlockOptions.LONGEST_MIXED_TTL : drawTtl(extras);
         builder = RedlockOptions.builder().ttl(ttl).takeover(takeover);
         if (!byDefault) {
@@ -72,10 +72,7 @@ final class Simulation {
         options = builder.build();
         topology = plan.topology();
         servers = drawServers(extras);
-        // a client cannot detect a step on a server that it is not connected to, and S-D3 trusts the age of a marker
-        boolean mayStep = topology == null || (takeover == Takeover.STRICT && topology != ModelGroup.Kind.ADDRESS);
-        clocksStep = nodesForget && random.nextBoolean() && mayStep;
-
+        clocksStep = random.nextBoolean() && plan.mayStepClocks();
         referee = new Referee(time, figures, !clocksStep, takeover == Takeover.CLASSIC, ttl.toNanos());
         servers.forEach(referee::watch);
         if (!nodesForget) {
@@ -122,6 +119,10 @@ final class Simulation {
         time.afterEach(referee::look);
         servers.forEach(server -> server.longest(options.maxTtl()));
         extraFaults.begin(clocksStep);
+        if (topology == ModelGroup.Kind.FIXED) {
+            servers.forEach(ModelServer::flush);
+            figures.add(Figure.NODE_UNUSED, servers.size());
+        }
         if (topology != null) {
             failovers = new Failovers(world, topology, clients, options.longestHold());
             failovers.begin();
@@ -132,7 +133,7 @@ final class Simulation {
         }
         joinOthers();
         faults.begin(clients, options, this::crash);
-        if (hasDoubleFaults) {
+        if (plan.risks(Extra.DOUBLE_FAULTS)) {
             doubleFaults.begin();
         }
         time.pass(LENGTH.multipliedBy(Faults.stretch(options)));
@@ -173,9 +174,9 @@ final class Simulation {
         Recovery recovery = new Recovery(world, clients, Recovery.longestWait(options, topology));
         if (clocksStep) { // nodes whose clocks differ may all be needed
             extraFaults.repairCounters();
-            steps.end();
         }
         recovery.heal(extraFaults.misled(), !clocksStep && extraRandom.nextBoolean());
+        steps.end();
         recovery.run().forEach(referee::report);
     }
 
@@ -200,6 +201,9 @@ final class Simulation {
         RedlockOptions own = builder.memberId("m" + ++joined).build();
         SimulatedClient client = new SimulatedClient(world, own, wallOff, working);
         clients.add(client);
+        if (plan.risks(Extra.EVICTIONS)) {
+            client.links().forEach(routes::checkEvictions);
+        }
         if (failovers != null) {
             routes.follow(failovers.groups(), client.links(), client.clock(), own);
         }

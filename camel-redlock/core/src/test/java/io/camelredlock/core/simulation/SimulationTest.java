@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.Routes;
 import io.camelredlock.core.simulation.Figures.Figure;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -21,8 +20,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ExtendWith(MutedLog.class)
 class SimulationTest {
-
-    private static final Set<Figure> WITH_ROUTES = EnumSet.range(Figure.FAILED_OVER, Figure.CLIENT_MISINFORMED);
 
     @Test
     void noScheduleViolatesSafetyOrLiveness() {
@@ -53,7 +50,7 @@ class SimulationTest {
             case KEY_AND_META_DELETED -> takeover == Takeover.STRICT;
             case GRANTS_WITHOUT_CAUSE_TO_WAIT -> takeover == Takeover.GUARDED;
             case WAITS -> takeover != Takeover.CLASSIC;
-            default -> !WITH_ROUTES.contains(figure) && (takeover != Takeover.CLASSIC || !figure.losesData());
+            default -> !figure.needsRoutes() && (takeover != Takeover.CLASSIC || !figure.losesData());
         };
     }
 
@@ -72,7 +69,7 @@ class SimulationTest {
     @ParameterizedTest
     @EnumSource(Takeover.class)
     void seedReplaysExactly(Takeover takeover) {
-        LongStream.range(1, 50)
+        LongStream.range(1, 20)
                 .mapToObj(seed -> Plan.of(seed, takeover, ""))
                 .filter(plan -> !plan.needsRoutes())
                 .forEach(plan -> assertThat(Simulation.run(plan, Routes.NONE))

@@ -4,16 +4,16 @@ package io.camelredlock.core.specification;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Visits every reachable state of a small model, breadth first. A state is a row of bytes. */
 abstract class ExhaustiveModel {
 
-    private final Map<String, Integer> depths = new HashMap<>();
+    private final Set<String> visited = new HashSet<>();
     private final Deque<byte[]> open = new ArrayDeque<>();
-    private int depth;
+
     private boolean violated;
 
     /** The initial state. */
@@ -31,9 +31,7 @@ abstract class ExhaustiveModel {
     final boolean findsViolation() {
         visit(start());
         while (!open.isEmpty() && !violated) {
-            byte[] next = open.remove();
-            depth = depths.getOrDefault(text(next), 0) + 1;
-            expand(next);
+            expand(open.remove());
         }
         return violated;
     }
@@ -44,12 +42,7 @@ abstract class ExhaustiveModel {
 
     /** The number of states visited. */
     final int states() {
-        return depths.size();
-    }
-
-    /** The number of events on the shortest path to the last state. */
-    final int depth() {
-        return depth;
+        return visited.size();
     }
 
     final void to(byte[] from, Consumer<byte[]> event) {
@@ -60,7 +53,7 @@ abstract class ExhaustiveModel {
 
     private void visit(byte[] state) {
         byte[] one = canonical(state);
-        if (depths.putIfAbsent(text(one), depth) == null) {
+        if (visited.add(text(one))) {
             open.add(one);
         }
     }

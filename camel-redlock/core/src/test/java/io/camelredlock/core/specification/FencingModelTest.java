@@ -23,7 +23,7 @@ class FencingModelTest {
 
     @ParameterizedTest(name = "{0} nodes, {1} attempts of which the last adopts")
     @CsvSource({"2,3", "3,2"})
-    void anAdopterGetsAHigherToken(int nodes, int attempts) {
+    void adopterGetsAHigherToken(int nodes, int attempts) {
         FencingModel model = new FencingModel(nodes, attempts).adopting();
 
         assertThat(model.findsViolation()).isFalse();
@@ -41,7 +41,7 @@ class FencingModelTest {
     }
 
     @Test
-    void theSearchReachesHeldTokens() {
+    void searchReachesHeldTokens() {
         FencingModel model = new FencingModel(1, 1);
 
         assertThat(model.findsViolation()).isFalse();

@@ -51,9 +51,9 @@ class DoubleFaultTest {
         });
     }
 
-    /** Node 1 loses its data after its grant. Node 0 grants first and node 2 last, so their doubts end at different times. */
+    /** Node 1 loses its data after its grant. Node 0 grants first and node 2 last, so they become clean at different times. */
     @Test
-    void shortenedWaitCountsNoNodeThatIsStillInDoubt() {
+    void shortenedWaitCountsNoUncleanNode() {
         atEveryTtl(scene -> {
             scene.holder().link(0).down(true);
             Lease lease = scene.hold();

@@ -41,7 +41,7 @@ class FencingOrderTest {
 
     @ParameterizedTest(name = "{0} nodes, clocks off by up to {1}")
     @CsvSource({"3, PT0S", "3, PT0.5S", "5, PT0.5S", "5, PT1H"})
-    void aSecondRoundTripIsRareWhenAllNodesAnswer(int nodes, Duration wallOff) {
+    void secondRoundTripIsRareWhenAllNodesAnswer(int nodes, Duration wallOff) {
         List<FencingContest> contests = contests(nodes, wallOff, false);
 
         int grants = contests.stream().mapToInt(FencingContest::grants).sum();

@@ -36,7 +36,7 @@ class MixedTtlScheduleTest {
     }
 
     @Test
-    void aShortMemberOutwaitsALongLease() {
+    void shortMemberOutwaitsALongLease() {
         Lease first = acquire(longer);
         server.forget();
 
@@ -46,7 +46,7 @@ class MixedTtlScheduleTest {
     }
 
     @Test
-    void aShortLeaseSurvivesAToleratedClockStep() {
+    void shortLeaseSurvivesAToleratedClockStep() {
         cluster.pass(Duration.ofSeconds(6));
         Lease first = acquire(shorter);
         cluster.pass(Duration.ofMillis(4_910));

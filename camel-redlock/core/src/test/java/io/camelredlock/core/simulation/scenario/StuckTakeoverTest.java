@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class StuckTakeoverTest {
 
     @Test
-    void aWaitThatCannotMintStartsOver() {
+    void waitThatCannotMintStartsOver() {
         ModelCluster cluster = new ModelCluster(3, Takeover.STRICT);
         Duration ttl = Duration.ofSeconds(3);
         ModelServer blocked = cluster.servers().get(0);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.simulation.scenario;
+package io.camelredlock.jedis.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelWitness;
 import io.camelredlock.core.simulation.MutedLog;
-import io.camelredlock.core.simulation.scenario.FailoverScene.Contender;
+import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,7 +34,7 @@ class FailoverTest {
     }
 
     @Test
-    void aLeaseEndsWithItsMandate() {
+    void leaseEndsWithItsMandate() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
         scene.holder().hearsOnly();
         scene.failOver(0);
@@ -55,7 +55,7 @@ class FailoverTest {
     void slowAnswersGiveAnOldMandate() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
         Contender holder = scene.holder();
-        holder.link(0).route().delayAnswers(witness -> 1_500 * MILLI);
+        holder.link(0).route().delayAnswers(witness -> 3_000 * MILLI);
         scene.pass(2_000);
         holder.hearsOnly();
         scene.failOver(0);
@@ -66,7 +66,7 @@ class FailoverTest {
     }
 
     @Test
-    void aMasterThatIsNamedAgainIsNew() {
+    void masterThatIsNamedAgainIsNew() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
         scene.failOver(0);
         Contender first = scene.waiter();
@@ -78,7 +78,7 @@ class FailoverTest {
     }
 
     @Test
-    void aRestartedSentinelNeedsHellos() {
+    void restartedSentinelNeedsHellos() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
         List<ModelWitness> sentinels = scene.group(0).listed();
         failOverKnownTo(scene, 0, 1);
@@ -94,7 +94,7 @@ class FailoverTest {
     }
 
     @Test
-    void aRestartedSentinelOutwaitsItsOldAnswers() {
+    void restartedSentinelOutwaitsItsOldAnswers() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
         List<ModelWitness> sentinels = scene.group(0).listed();
         Contender holder = scene.holder().hearsOnly(0, 2);
@@ -109,6 +109,16 @@ class FailoverTest {
     }
 
     @Test
+    void resetSentinelStillCountsWhileAnotherIsDown() {
+        FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
+        Contender holder = scene.holder().hearsOnly(0, 1);
+        scene.group(0).listed().forEach(ModelWitness::reset);
+        scene.pass(10_000);
+
+        assertThat(holder.holds()).isTrue();
+    }
+
+    @Test
     void unlistedSentinelsGiveNoMandate() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
         Contender holder = scene.holder();
@@ -119,31 +129,38 @@ class FailoverTest {
         assertThat(holder.holds()).isTrue();
     }
 
+    /** A member that hears no witness would otherwise keep undoing the marker of the later epoch. */
     @Test
-    void aLateAnnouncementGivesNoMandate() {
+    void memberWithoutAMandateLeavesTheMarkerAlone() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
-        Contender late = scene.join().hearsOnly(0);
-        failOverKnownTo(scene, 1, 2);
-        ModelGroup.Master replaced = scene.group(0).master();
-        scene.join();
-        scene.pass(1_000);
-        failOverKnownTo(scene, 1, 2);
-        takesOver(scene, scene.waiter(), 12_000);
-        scene.group(0).listed().get(0).learn(replaced);
-        scene.pass(10);
-        late.acquire(FailoverScene.MAX_TTL);
-        scene.pass(1_000);
+        scene.join().hearsOnly();
+        scene.pass(5_000);
+        scene.failOver(0);
+        scene.failOver(0);
 
-        assertThat(late.holds()).isFalse();
+        takesOver(scene, scene.waiter(), 6_000);
     }
 
     @Test
-    void aHealedCellWaitsForItsPredecessor() {
+    void memberNoticesTwoFailoversThatItMissed() {
+        FailoverScene scene = new FailoverScene(Kind.CLUSTER, 1);
+        Contender late = scene.join().hearsOnly();
+        scene.failOver(0);
+        Contender first = scene.waiter();
+        takesOver(scene, first, 6_000);
+        first.hearsOnly();
+        scene.failOver(0);
+
+        takesOver(scene, late.hearsOnly(0, 1, 2, 3).acquire(FailoverScene.MAX_TTL), 6_000);
+    }
+
+    @Test
+    void healedCellWaitsForItsPredecessor() {
         healWhileTheOldMasterVotes(Kind.CLUSTER);
     }
 
     @Test
-    void aHealedAddressWaitsForItsPredecessor() {
+    void healedAddressWaitsForItsPredecessor() {
         healWhileTheOldMasterVotes(Kind.ADDRESS);
     }
 
@@ -176,6 +193,16 @@ class FailoverTest {
     }
 
     @Test
+    void halfOfAClusterGivesNoMandate() {
+        FailoverScene scene = new FailoverScene(Kind.CLUSTER, 1);
+        Contender holder = scene.holder().hearsOnly(0, 1, 2);
+        scene.pass(5_000);
+
+        assertThat(holder.holds()).isFalse();
+        takesOver(scene, scene.waiter(), 4_000);
+    }
+
+    @Test
     void movedGivesNoMandate() {
         FailoverScene scene = new FailoverScene(Kind.CLUSTER, 1);
         Contender stale = scene.join().hearsOnly();
@@ -203,7 +230,7 @@ class FailoverTest {
     }
 
     @Test
-    void aReplicaIsLeftAtOnce() {
+    void replicaIsLeftAtOnce() {
         FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
         Contender member = scene.join();
         scene.failOver(0);
@@ -213,7 +240,7 @@ class FailoverTest {
     }
 
     @Test
-    void aHolderFollowsAStaleAddressInTime() {
+    void holderFollowsAStaleAddressInTime() {
         FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
         scene.holder().link(0).route().delayAnswers(service -> ModelGroup.ADDRESS_LAG.toNanos());
         scene.pass(2_100);
@@ -223,7 +250,7 @@ class FailoverTest {
     }
 
     @Test
-    void aHolderThatCannotProbeLosesItsLease() {
+    void holderThatCannotProbeLosesItsLease() {
         FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
         scene.holder().hearsOnly();
         scene.failOver(0);

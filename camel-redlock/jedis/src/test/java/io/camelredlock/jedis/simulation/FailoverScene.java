@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.simulation.scenario;
+package io.camelredlock.jedis.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,10 +13,12 @@ import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.Routes;
 import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Claim;
 import io.camelredlock.core.simulation.Figures;
 import io.camelredlock.core.simulation.Referee;
+import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ final class FailoverScene {
     private final SplittableRandom random = new SplittableRandom(1);
     private final Referee referee = new Referee(time, new Figures(), true, false, MAX_TTL.toNanos());
     private final List<ModelGroup> groups;
+    private final Routes routes = new ShippedRoutes();
     private int members;
 
     FailoverScene(ModelGroup.Kind kind, int nodes) {
@@ -49,6 +52,11 @@ final class FailoverScene {
 
     ModelGroup group(int node) {
         return groups.get(node);
+    }
+
+    /** The master of the first node. */
+    ModelServer server() {
+        return group(0).master().server();
     }
 
     /** Promotes the standby and tells all witnesses. The old master stays writable. */
@@ -98,9 +106,11 @@ final class FailoverScene {
             for (ModelGroup group : groups) {
                 ModelNode link = new ModelNode(time, clock, group.master().server());
                 link.checkEvery(MAX_TTL.dividedBy(4));
-                group.route(link, clock, options);
+
                 links.add(link);
             }
+            routes.follow(groups, links, clock, options);
+            links.forEach(routes::checkEvictions);
             redlock = new Redlock(
                     links, options, new Environment(clock, clock, Runnable::run, random, () -> {}, Metrics.NONE));
         }
@@ -119,6 +129,10 @@ final class FailoverScene {
 
         boolean holds() {
             return lease != null && lease.isValid();
+        }
+
+        void pause(long millis) {
+            clock.pause(Duration.ofMillis(millis));
         }
 
         ModelNode link(int node) {

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.model;
+
+import io.camelredlock.core.Resource;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Reads and changes the keys of a {@link ModelServer} without a script, as an operator or another library would. */
+public abstract class ModelKeys {
+
+    abstract ModelStore store();
+
+    /** The time on the server's clock. */
+    public abstract long nowMillis();
+
+    /** Another client, one of another library maybe, takes the resource. */
+    public void takeBy(String member, Resource resource, Duration ttl) {
+        long end = nowMillis() + ttl.toMillis();
+        store().put(resource, new ModelStore.Own("foreign", end));
+        ModelStore.Meta meta = store().meta(resource);
+        store().put(resource, new ModelStore.Meta(meta.counter(), member, end, meta.vanishedMillis()));
+    }
+
+    /** Deletes the key without notifying anybody. */
+    public void delete(Resource resource) {
+        store().remove(resource);
+    }
+
+    /** Deletes the key and its metadata. */
+    public void deleteAll(Resource resource) {
+        store().remove(resource);
+        store().removeMeta(resource);
+    }
+
+    public void setCounter(Resource resource, long value) {
+        ModelStore.Meta meta = store().meta(resource);
+        store().put(resource, new ModelStore.Meta(value, meta.member(), meta.endMillis(), meta.vanishedMillis()));
+    }
+
+    /** Until when the resource is held; empty if it is free. */
+    public Optional<Duration> timeLeft(Resource resource) {
+        return Optional.ofNullable(store().own(resource, nowMillis()))
+                .map(own -> Duration.ofMillis(own.endMillis() - nowMillis()));
+    }
+
+    public Optional<String> token(Resource resource) {
+        return Optional.ofNullable(store().own(resource, nowMillis())).map(ModelStore.Own::token);
+    }
+
+    public String forcedToken(Resource resource) {
+        return store().forced(resource);
+    }
+
+    public String lastHolder(Resource resource) {
+        return store().meta(resource).member();
+    }
+
+    public boolean isHeld(Resource resource) {
+        return store().own(resource, nowMillis()) != null;
+    }
+
+    /** Whether that member holds the resource here, under a fencing token that is no lower. */
+    public boolean isHeldBy(String member, Resource resource, long fence) {
+        ModelStore.Meta meta = store().meta(resource);
+        return isHeld(resource) && meta.member().equals(member) && meta.counter() >= fence;
+    }
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.mutation;
+
+import java.util.List;
+
+/** Each rule that shortens or demands a takeover wait, broken once. */
+final class WaitMutants {
+
+    /** These give two holders. */
+    static final List<Mutation> UNSAFE = List.of(
+            new Mutation(
+                    "S-T2 data is dated from before its first marker",
+                    "NodeHistory",
+                    "known = shown.incarnation();",
+                    "if (!isMarked && known.isKnown() && Incarnations.isContinuedBy(known, shown.incarnation())) { known = shown.incarnation(); isMarked = true; return; } known = shown.incarnation();",
+                    "DoubleFaultTest#secondFlushRestartsTheWait"),
+            new Mutation(
+                    "S-T2 random schedules flush twice",
+                    "NodeHistory",
+                    "known = shown.incarnation();",
+                    "if (!isMarked && known.isKnown() && Incarnations.isContinuedBy(known, shown.incarnation())) { known = shown.incarnation(); isMarked = true; return; } known = shown.incarnation();",
+                    "GUARDED:double_faults"),
+            new Mutation(
+                    "S-T2 a step ages the marker",
+                    "NodeHistory",
+                    "+ clock.riseNanos() / 1_000_000",
+                    "",
+                    "DoubleFaultTest#clockStepDoesNotAgeANewMarker"),
+            new Mutation(
+                    "S-T2 random schedules age the marker",
+                    "NodeHistory",
+                    "+ clock.riseNanos() / 1_000_000",
+                    "",
+                    "GUARDED:double_faults"),
+            new Mutation(
+                    "S-T2 a marker's age counts after a gap",
+                    "NodeHistory",
+                    "&& !clock.hadGap(nowNanos)",
+                    "",
+                    "DoubleFaultTest#markerThatWasWrittenWithinAGapHasNoAge"),
+            new Mutation(
+                    "S-T4 the rise of a clock is ignored",
+                    "ClockHistory",
+                    "return nanos > toleranceNanos ? nanos : 0;",
+                    "return 0;",
+                    "GUARDED"),
+            new Mutation(
+                    "S-T4 the wait leaves out the rise",
+                    "ClockHistory",
+                    "leftNanos = riseNanos + driftNanos",
+                    "leftNanos = riseNanos / 2 + driftNanos",
+                    "WaitLengthTest#clockStepCostsOnlyTheRestOfTheLease"),
+            new Mutation(
+                    "S-T4 a gap bounds the rise",
+                    "ClockHistory",
+                    "afterGap.at(grant.sentNanos());",
+                    "GrantTrust.CLEAN;",
+                    "DoubleFaultTest#stepBackAndForwardWithinAGapIsOutwaited"),
+            new Mutation(
+                    "S-T4 random schedules step within a gap",
+                    "ClockHistory",
+                    "afterGap.at(grant.sentNanos());",
+                    "GrantTrust.CLEAN;",
+                    "GUARDED:double_faults"),
+            new Mutation(
+                    "S-T4 a step of days counts like any other",
+                    "ClockHistory",
+                    "riseNanos > LONGEST_RISE_NANOS",
+                    "false",
+                    "DoubleFaultTest#stepThatExpiresTheMetaHashIsOutwaited"),
+            new Mutation(
+                    "S-T4 a release clears the unreleased end",
+                    "ModelScript",
+                    "\"\", 0, meta.vanishedMillis())",
+                    "\"\", 0, 0)",
+                    "DoubleFaultTest#failedAttemptDoesNotHideAnUnreleasedGrant"),
+            new Mutation(
+                    "S-T5 a shortened wait counts an unclean node",
+                    "TakeoverRule",
+                    "quorum.isReachedBy(proven) ? proven : counted",
+                    "false ? proven : counted",
+                    "DoubleFaultTest#shortenedWaitCountsNoUncleanNode"),
+            new Mutation(
+                    "S-T5 the wait ends with the first clean node",
+                    "TakeoverRule",
+                    "quorum.earliest(fromNowByNode)",
+                    "java.util.Arrays.stream(fromNowByNode).min().orElseThrow()",
+                    "GUARDED"),
+            new Mutation(
+                    "S-R6 a forced release delays no name",
+                    "ClockHistory",
+                    "(riseNanos == 0 && !isAhead)",
+                    "riseNanos == 0",
+                    "WaitLengthTest#forcedReleaseDelaysOnlyItsOwnName"),
+            new Mutation(
+                    "S-N5 a member waits for its own ttl",
+                    "RedlockOptions",
+                    "mixedTtl ? LONGEST_MIXED_TTL :",
+                    "",
+                    "MixedTtlScheduleTest#shortMemberOutwaitsALongLease"),
+            new Mutation(
+                    "S-N5 short keys are not padded",
+                    "ModelCall",
+                    "+ padMillis",
+                    "",
+                    "MixedTtlScheduleTest#shortLeaseSurvivesAToleratedClockStep"));
+
+    /** These cause waits that are needless or too long. */
+    static final List<Mutation> SLOW = List.of(
+            new Mutation(
+                    "S-T4 released names wait after a pause",
+                    "ClockHistory",
+                    "if (endMillis == 0) { return GrantTrust.CLEAN;",
+                    "if (endMillis == 0) { return afterGap.at(grant.sentNanos());",
+                    "GUARDED:new_names"),
+            new Mutation(
+                    "S-T4 released names wait after a slow reply",
+                    "ClockHistory",
+                    "if (endMillis == 0) { return GrantTrust.CLEAN;",
+                    "if (endMillis == 0) { return judgeEnd(0, riseNanos, grant);",
+                    "GUARDED:new_names,slow_replies"),
+            new Mutation(
+                    "S-T4 the smallest rise counts",
+                    "ClockHistory",
+                    "return nanos > toleranceNanos ? nanos : 0;",
+                    "return nanos;",
+                    "WaitLengthTest#expiredGrantNeedsNoWaitWhileClocksAreSteady"),
+            new Mutation(
+                    "S-T5 no wait is shortened",
+                    "TakeoverRule",
+                    "if (takeover == Takeover.GUARDED) {",
+                    "if (false) {",
+                    "WaitLengthTest#vanishedKeyDelaysOtherNamesForTheRestOfTheLongestHold"),
+            new Mutation(
+                    "S-R6 a forced release delays all names",
+                    "ModelScript",
+                    "store.forceEnd(resource, gone);",
+                    "",
+                    "GUARDED:new_names,operator"));
+
+    private WaitMutants() {}
+}

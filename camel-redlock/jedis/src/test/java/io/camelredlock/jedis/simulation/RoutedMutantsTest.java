@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.simulation;
+
+import io.camelredlock.core.mutation.Mutation;
+import io.camelredlock.core.mutation.MutationTesting;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Each rule for replicated nodes, unused servers and evictions, broken once. A directed schedule must fail without it. */
+class RoutedMutantsTest extends MutationTesting {
+
+    private static final List<Mutation> REPLICATED = List.of(
+            new Mutation(
+                    "S-M1 one witness suffices",
+                    "WitnessReport",
+                    "2 * agreeing.size() >",
+                    "9 * agreeing.size() >",
+                    "FailoverTest#oneLateWitnessGivesNoMandate"),
+            new Mutation(
+                    "S-M1 the mandate dates from the answer",
+                    "MajorityMaster",
+                    "before.askedNanos = majority.askedNanos();",
+                    "before.askedNanos = nowNanos;",
+                    "FailoverTest#slowAnswersGiveAnOldMandate"),
+            new Mutation(
+                    "S-M2 the lease outlives its mandate",
+                    "Mandates",
+                    "return vote.answer().evidence().mandate().askedNanos();",
+                    "return OptionalLong.empty();",
+                    "FailoverTest#leaseEndsWithItsMandate"),
+            new Mutation(
+                    "S-M3 a later epoch is the same master",
+                    "MajorityMaster",
+                    "before.master.equals(majority.master())",
+                    "before.master.address().equals(majority.master().address())",
+                    "FailoverTest#memberNoticesTwoFailoversThatItMissed"),
+            new Mutation(
+                    "S-M3 the marker has no epoch",
+                    "ModelMarker",
+                    "epoch == 0",
+                    "true",
+                    "FailoverTest#masterThatIsNamedAgainIsNew"),
+            new Mutation(
+                    "S-M4 no wait after a promotion",
+                    "NodeHistory",
+                    "predecessor.limit(judgeData(shown, sentNanos).orWorse(ofName), sentNanos)",
+                    "GrantTrust.CLEAN",
+                    "FailoverTest#leaseEndsWithItsMandate"),
+            new Mutation(
+                    "S-M5 a restarted Sentinel needs no news",
+                    "SentinelVotes",
+                    "&& isUpToDate(sentinel)",
+                    "",
+                    "FailoverTest#restartedSentinelNeedsHellos"),
+            new Mutation(
+                    "S-M5 a restart goes unnoticed",
+                    "SentinelHistory",
+                    "started(next.run().steadyNanos());",
+                    "",
+                    "FailoverTest#restartedSentinelOutwaitsItsOldAnswers"),
+            new Mutation(
+                    "S-M5 the uptime is ignored",
+                    "SentinelHistory",
+                    "steadyNanos() - uptimeNanos",
+                    "steadyNanos() - Long.MAX_VALUE / 4",
+                    "FailoverTest#restartedSentinelNeedsHellos"),
+            new Mutation(
+                    "S-M5 a reset Sentinel stops counting",
+                    "SentinelHistory",
+                    "view = next;",
+                    "view = next; confirmed = null;",
+                    "FailoverTest#resetSentinelStillCountsWhileAnotherIsDown"),
+            new Mutation(
+                    "S-M8 a mandate never runs out",
+                    "MajorityMaster",
+                    "&& nowNanos - askedNanos < maxAgeNanos",
+                    "",
+                    "FailoverTest#memberWithoutAMandateLeavesTheMarkerAlone"),
+            new Mutation(
+                    "S-M9 a healed cell counts at once",
+                    "NodeHistory",
+                    "mandate.askedNanos().isPresent()",
+                    "false",
+                    "FailoverTest#healedCellWaitsForItsPredecessor"),
+            new Mutation(
+                    "S-K2 half of a cluster suffices",
+                    "ClusterVotes",
+                    "view.nodes().size(), answer",
+                    "view.nodes().size() - 1, answer",
+                    "FailoverTest#halfOfAClusterGivesNoMandate"),
+            new Mutation(
+                    "S-D2 a probe of another server confirms",
+                    "ProbeSchedule",
+                    "foundRunId.equals(runId)",
+                    "!foundRunId.isEmpty()",
+                    "FailoverTest#holderFollowsAStaleAddressInTime"),
+            new Mutation(
+                    "S-D2 votes count without a probe",
+                    "ProbeSchedule",
+                    "nowNanos - confirmedNanos < validityNanos",
+                    "true",
+                    "FailoverTest#holderThatCannotProbeLosesItsLease"),
+            new Mutation(
+                    "S-D3 the lag leaves out the probe",
+                    "AddressHistory",
+                    "lag.plus(probeValidity)",
+                    "lag",
+                    "FailoverTest#holderThatCannotProbeLosesItsLease"),
+            new Mutation(
+                    "S-D3 the engine ignores the lag",
+                    "NodeHistory",
+                    "sinceNanos + lag + youthNanos",
+                    "sinceNanos + youthNanos",
+                    "FailoverTest#holderThatCannotProbeLosesItsLease"),
+            new Mutation(
+                    "S-D3 the wait ends after the longest hold",
+                    "TakeoverRule",
+                    "end = Validity.later(end, predecessorEnd);",
+                    "",
+                    "FailoverTest#holderThatCannotProbeLosesItsLease"),
+            new Mutation(
+                    "S-D4 an abandoned master counts at once",
+                    "AddressHistory",
+                    "|| isAbandoned(server)",
+                    "",
+                    "AddressScheduleTest#newMemberWaitsWhenTheAddressReturnsToAnAbandonedMaster"),
+            new Mutation(
+                    "S-D4 a member forgets the master that it left",
+                    "AddressHistory",
+                    "wasLeft(server) || hasOverlapped(server, nowNanos) ||",
+                    "",
+                    "AddressScheduleTest#memberThatLeftAMasterWaitsWhenTheAddressReturns"),
+            new Mutation(
+                    "S-D4 an old marker counts after another master",
+                    "AddressHistory",
+                    "|| hasOverlapped(server, nowNanos)",
+                    "",
+                    "AddressScheduleTest#memberThatSawOnlyTheOtherMasterWaitsWhenTheAddressReturns"));
+
+    private static final List<Mutation> EVICTING_OR_UNUSED = List.of(
+            new Mutation(
+                    "S-T6 the engine ignores evictions",
+                    "NodeHistory",
+                    "if (hasEvicted) {",
+                    "if (false) {",
+                    "AddressScheduleTest#evictionBetweenTwoChecksIsOutwaited"),
+            new Mutation(
+                    "S-T6 only checks read the count",
+                    "EvictionCheck",
+                    "return !policy.equals(\"noeviction\") && evicted != UNKNOWN;",
+                    "return false;",
+                    "AddressScheduleTest#evictionBetweenTwoChecksIsOutwaited"),
+            new Mutation(
+                    "S-T6 a noted eviction is over",
+                    "EvictionCheck",
+                    "nodeMillis : notedMillis",
+                    "nodeMillis : 0",
+                    "AddressScheduleTest#evictionCostsANewMemberOnlyTheRestOfTheLongestHold"),
+            new Mutation(
+                    "S-T6 every member dates an eviction anew",
+                    "EvictionCheck",
+                    "hasChanged() ? nodeMillis",
+                    "evicted > 0 ? nodeMillis",
+                    "AddressScheduleTest#evictionCostsANewMemberOnlyTheRestOfTheLongestHold"),
+            new Mutation(
+                    "S-T6 a step ages an eviction",
+                    "NodeHistory",
+                    "GrantTrust trust = clock.judge(evictedMillis + longestMillis, shown.clock());",
+                    "GrantTrust trust = clock.judge(evictedMillis + longestMillis - clock.riseNanos() / 1_000_000, shown.clock());",
+                    "AddressScheduleTest#clockStepDoesNotAgeAnEviction"),
+            new Mutation(
+                    "S-T6 an evicting policy is never clean",
+                    "EvictionCheck",
+                    "evicted == UNKNOWN && !policy.isEmpty()",
+                    "!policy.isEmpty()",
+                    "AddressScheduleTest#policyWithoutEvictionsCostsNoWait"),
+            new Mutation(
+                    "S-T7 no server is unused",
+                    "AddressHistory",
+                    "return standsAlone &&",
+                    "return false &&",
+                    "AddressScheduleTest#unusedServerCostsNoWait"),
+            new Mutation(
+                    "S-T7 a promoted server may be unused",
+                    "AddressHistory",
+                    "return standsAlone &&",
+                    "return",
+                    "AddressScheduleTest#promotedServerIsNotUnused"),
+            new Mutation(
+                    "S-T7 addressLag is ignored",
+                    "AddressHistory",
+                    "&& lag(false).isZero()",
+                    "",
+                    "AddressScheduleTest#serverBehindAMovingAddressIsNotUnused"),
+            new Mutation(
+                    "S-T7 the uptime alone is proof",
+                    "ModelStats",
+                    "!showsTime &&",
+                    "",
+                    "AddressScheduleTest#flushedServerIsNotUnused"),
+            new Mutation(
+                    "S-T7 a reset of the statistics is ignored",
+                    "ModelStats",
+                    "&& !showsReset",
+                    "",
+                    "AddressScheduleTest#resetOfTheStatisticsHidesNoUse"),
+            new Mutation(
+                    "S-T7 the marker predates the start",
+                    "ModelServer",
+                    "stats.startedMillis() + 1_000",
+                    "0",
+                    "AddressScheduleTest#restartedServerIsDatedFromItsStart"));
+
+    @Override
+    protected Stream<Mutation> mutations() {
+        return Stream.concat(REPLICATED.stream(), EVICTING_OR_UNUSED.stream());
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.simulation.Figures.Figure;
+import io.camelredlock.core.simulation.MutedLog;
+import io.camelredlock.core.simulation.Plan;
+import io.camelredlock.core.simulation.Schedules;
+import io.camelredlock.jedis.internal.topology.ShippedRoutes;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the random schedules that need this module: Sentinels, clusters, addresses, unused servers and evictions. */
+@ExtendWith(MutedLog.class)
+class RoutedSimulationTest {
+
+    @Test
+    void noScheduleViolatesSafetyOrLiveness() {
+        Schedules schedules = new Schedules(new ShippedRoutes()).run(Plan::needsRoutes);
+
+        assertThat(schedules.violations().size()).as("%s", schedules).isZero();
+        if (schedules.isRepresentative()) {
+            assertThat(schedules.figures(Takeover.GUARDED).occurred())
+                    .containsAll(Stream.of(Figure.values())
+                            .filter(Figure::needsRoutes)
+                            .toList());
+        }
+    }
+
+    @Test
+    void seedReplaysExactly() {
+        assertThat(new Schedules(new ShippedRoutes()).run(1, 40, Plan::needsRoutes))
+                .hasToString(new Schedules(new ShippedRoutes())
+                        .run(1, 40, Plan::needsRoutes)
+                        .toString());
+    }
+}
