@@ -6,7 +6,7 @@ import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 
-/** The servers of one case of {@link EventCosts}, and the event that hits the first master. */
+/** The servers of one series of {@link EventCosts}, and the events that hit the first master. */
 final class Deployment implements AutoCloseable {
 
     enum Topology {
@@ -31,29 +31,19 @@ final class Deployment implements AutoCloseable {
         PAUSE,
         /** The master evicts every key that has an expiry. */
         EVICTION,
-        FLUSH;
-
-        boolean canHit(Topology topology) {
-            return this != FAILOVER || topology != Topology.ONE_SERVER;
-        }
-
-        boolean precedesMembers() {
-            return this == NEW_SERVER || this == UNUSED_SERVER;
-        }
+        FLUSH
     }
 
     private static final Duration PAUSE_LENGTH = Duration.ofSeconds(7);
 
     private final Topology topology;
-    private final Event event;
     private final RedisNodes nodes;
     private final RedisNode master;
     private final FaultProxy movingAddress;
 
-    Deployment(Topology topology, Event event) {
+    Deployment(Topology topology, boolean failsOver) {
         this.topology = topology;
-        this.event = event;
-        this.nodes = start(topology, event);
+        this.nodes = start(topology, failsOver);
         this.master = nodes.get(0);
         this.movingAddress = master.newProxy();
         if (topology == Topology.ONE_ADDRESS) {
@@ -61,13 +51,11 @@ final class Deployment implements AutoCloseable {
         }
     }
 
-    private static RedisNodes start(Topology topology, Event event) {
+    private static RedisNodes start(Topology topology, boolean failsOver) {
         RedisNodes.Builder servers = RedisNodes.builder()
-                .failureTimeout(Duration.ofSeconds(event == Event.FAILOVER ? 2 : 15))
+                .unknown()
+                .failureTimeout(Duration.ofSeconds(failsOver ? 2 : 15))
                 .arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru");
-        if (event.precedesMembers()) {
-            servers.unknown();
-        }
         return switch (topology) {
             case ONE_SERVER -> servers.nodes(1).start();
             case ONE_ADDRESS -> servers.nodes(2).start();
@@ -82,7 +70,7 @@ final class Deployment implements AutoCloseable {
         return topology == Topology.ONE_ADDRESS ? movingAddress.address() : nodes.addresses();
     }
 
-    void inject() throws InterruptedException {
+    void inject(Event event) throws InterruptedException {
         switch (event) {
             case NEW_SERVER, UNUSED_SERVER -> throw new IllegalStateException(event + " happens at the start");
             case RESTART -> restart();

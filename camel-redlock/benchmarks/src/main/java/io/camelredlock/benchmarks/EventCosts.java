@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 
 /**
  * What each event costs on each topology: for how long a member gets no free lock, and whether it keeps a lease. The time includes the
- * event itself. The cases mostly wait, so they run side by side, each on servers of its own.
+ * event itself. The cases mostly wait, so topologies, options and series of events run side by side.
  *
  * <p>The recommended options are {@code maxTtl=10s} and, for an address that moves, {@code addressLag=10s}.
  */
@@ -34,40 +34,41 @@ final class EventCosts {
     /** Longer than any lease, so that the age of servers and Sentinels costs nothing. */
     private static final Duration AGE = Duration.ofSeconds(25);
 
-    /** Every event has shown its effect by then. */
+    /** Every event has shown its effect by then, and a node that lost its data counts again. */
     private static final Duration SHORTEST_WATCH = Duration.ofSeconds(25);
 
     private static final Duration LONGEST_WATCH = Duration.ofSeconds(150);
     private static final long ATTEMPT_PERIOD_MILLIS = 200;
 
+    /** Each series has servers of its own. An event begins when the one before it has no effect any more. */
+    private static final List<List<Event>> SERIES = List.of(
+            List.of(Event.NEW_SERVER, Event.RESTART, Event.FAILOVER),
+            List.of(Event.UNUSED_SERVER, Event.PAUSE, Event.EVICTION, Event.FLUSH));
+
     private final ExecutorService threads;
     private final Topology topology;
-    private final Event event;
     private final boolean isRecommended;
 
-    private EventCosts(ExecutorService threads, Topology topology, Event event, boolean isRecommended) {
+    private EventCosts(ExecutorService threads, Topology topology, boolean isRecommended) {
         this.threads = threads;
         this.topology = topology;
-        this.event = event;
         this.isRecommended = isRecommended;
     }
 
     public static void main(String[] arguments) throws InterruptedException, ExecutionException {
         Report report = new Report("event-costs");
-        List<Topology> topologies =
-                Scale.of(arguments).isQuick() ? List.of(Topology.ONE_SERVER) : List.of(Topology.values());
+        boolean isQuick = Scale.of(arguments).isQuick();
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
-            List<Future<Row>> rows = new ArrayList<>();
-            for (Event event : Event.values()) {
-                for (Topology topology :
-                        topologies.stream().filter(event::canHit).toList()) {
-                    rows.add(threads.submit(new EventCosts(threads, topology, event, false)::measure));
-                    rows.add(threads.submit(new EventCosts(threads, topology, event, true)::measure));
+            List<Future<List<Row>>> results = new ArrayList<>();
+            for (Topology topology : isQuick ? List.of(Topology.ONE_SERVER) : List.of(Topology.values())) {
+                for (List<Event> series : isQuick ? SERIES.subList(0, 1) : SERIES) {
+                    results.add(new EventCosts(threads, topology, false).start(series));
+                    results.add(new EventCosts(threads, topology, true).start(series));
                 }
             }
-            for (Future<Row> row : rows) {
-                report.add(row.get());
+            for (Future<List<Row>> result : results) {
+                result.get().forEach(report::add);
             }
         } finally {
             threads.shutdownNow();
@@ -75,39 +76,53 @@ final class EventCosts {
         report.print();
     }
 
-    private Row measure() throws InterruptedException, ExecutionException {
-        if (event == Event.NEW_SERVER) {
-            Thread.sleep(
-                    AGE.toMillis()); // The other cases start their servers meanwhile, which keeps the machine busy.
+    /** Starts the servers on the caller's thread: starting all at once would overload the machine. */
+    private Future<List<Row>> start(List<Event> series) {
+        Deployment servers = new Deployment(topology, series.contains(Event.FAILOVER));
+        return threads.submit(() -> {
+            try (servers) {
+                return measure(servers, series);
+            }
+        });
+    }
+
+    private List<Row> measure(Deployment servers, List<Event> series) throws InterruptedException, ExecutionException {
+        if (series.get(0) == Event.UNUSED_SERVER) {
+            Thread.sleep(AGE.toMillis());
         }
-        try (Deployment servers = new Deployment(topology, event)) {
-            if (event != Event.NEW_SERVER) {
-                Thread.sleep(AGE.toMillis());
+        try (Redlock engine = connect(servers.address())) {
+            List<Row> rows = new ArrayList<>(List.of(row(series.get(0), secondsWithoutLocks(engine), "-")));
+            for (Event event : series.subList(1, series.size())) {
+                if (event != Event.FAILOVER || topology != Topology.ONE_SERVER) {
+                    rows.add(disturb(servers, event, engine));
+                }
             }
-            try (Redlock engine = connect(servers.address())) {
-                return event.precedesMembers() ? row(secondsWithoutLocks(engine), "-") : disturb(servers, engine);
-            }
+            return rows;
         }
     }
 
-    private Row disturb(Deployment servers, Redlock engine) throws InterruptedException, ExecutionException {
-        Lease held = engine.acquire(engine.request("held").autoExtend(true)).orElseThrow();
+    private Row disturb(Deployment servers, Event event, Redlock engine)
+            throws InterruptedException, ExecutionException {
+        Lease held =
+                engine.acquire(engine.request("held-" + event).autoExtend(true)).orElseThrow();
         Future<?> fault = threads.submit(() -> {
-            servers.inject();
+            servers.inject(event);
             return event;
         });
         double seconds = secondsWithoutLocks(engine);
         fault.get();
-        return row(seconds, held.isValid() ? "kept" : "lost");
+        Row row = row(event, seconds, held.isValid() ? "kept" : "lost");
+        held.release();
+        return row;
     }
 
     /** Adds up the time from each failed attempt to the next; not a number if locks do not come back. */
     private static double secondsWithoutLocks(Redlock engine) throws InterruptedException {
         long start = System.nanoTime();
         long without = 0;
-        for (int attempt = 0; System.nanoTime() - start < LONGEST_WATCH.toNanos(); attempt++) {
+        while (System.nanoTime() - start < LONGEST_WATCH.toNanos()) {
             long before = System.nanoTime();
-            boolean isServed = isServed(engine, "free-" + attempt);
+            boolean isServed = isServed(engine, "free-" + before);
             if (isServed && before - start > SHORTEST_WATCH.toNanos()) {
                 return without / 1e9;
             }
@@ -137,7 +152,7 @@ final class EventCosts {
         return JedisRedlock.connect(nodes.build(), options.build());
     }
 
-    private Row row(double seconds, String lease) {
+    private Row row(Event event, double seconds, String lease) {
         return new Row()
                 .with("event", words(event))
                 .with("topology", words(topology))
