@@ -10,10 +10,8 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A message carries a lease through a broker to another context. */
-@ResourceLock("broker")
 final class HandoverOverJmsIT {
 
     @RegisterExtension

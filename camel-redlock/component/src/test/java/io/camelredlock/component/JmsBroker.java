@@ -4,6 +4,7 @@ package io.camelredlock.component;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.jms.ConnectionFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.activemq.artemis.core.config.Configuration;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.Queue;
@@ -17,6 +18,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** A real broker inside this process, for the tests of a class. */
 final class JmsBroker implements BeforeAllCallback, AfterAllCallback {
 
+    private static final AtomicInteger BROKERS = new AtomicInteger();
+
+    /** Each broker has its own address, so that classes can run side by side. */
+    private final String address = "vm://" + BROKERS.incrementAndGet();
+
     private final EmbeddedActiveMQ broker = new EmbeddedActiveMQ();
 
     @Override
@@ -25,14 +31,14 @@ final class JmsBroker implements BeforeAllCallback, AfterAllCallback {
                 .setPersistenceEnabled(false)
                 .setSecurityEnabled(false)
                 .setJMXManagementEnabled(false)
-                .addAcceptorConfiguration("vm", "vm://0");
+                .addAcceptorConfiguration("vm", address);
         broker.setConfiguration(settings);
         broker.start();
     }
 
     /** A component that uses this broker. */
     JmsComponent component() {
-        ConnectionFactory connections = new ActiveMQJMSConnectionFactory("vm://0");
+        ConnectionFactory connections = new ActiveMQJMSConnectionFactory(address);
         return JmsComponent.jmsComponentAutoAcknowledge(connections);
     }
 

@@ -17,7 +17,6 @@ import org.apache.camel.main.Main;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +26,6 @@ import org.quartz.SchedulerException;
 import org.quartz.impl.matchers.GroupMatcher;
 
 /** Runs the examples of the manual of the component, in each DSL. */
-@ResourceLock("broker")
 final class LockExamplesIT {
 
     @RegisterExtension

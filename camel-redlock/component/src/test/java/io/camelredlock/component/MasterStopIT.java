@@ -20,12 +20,10 @@ import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.processor.aggregate.GroupedBodyAggregationStrategy;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** However a leadership ends in order, its {@code master:} routes finish their work as routes without it do. */
-@ResourceLock("broker")
 final class MasterStopIT extends TwoMembers {
 
     @RegisterExtension
