@@ -8,9 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.testkit.RedisNodes;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A running service follows a change of its user and password. */
+@Tag("slow")
 final class ChangedCredentialsIT extends TwoMembers {
 
     @Test

@@ -16,6 +16,7 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The members of a cluster, as views, listeners and consumers report them. */
@@ -76,6 +77,7 @@ final class ClusterMembersIT extends TwoMembers {
     }
 
     @Test
+    @Tag("slow")
     void anIsolatedMemberExpires(RedisNodes nodes) throws Exception {
         a.service.setClusterId("both ways"); // the members reach the nodes at different addresses
         a.start();

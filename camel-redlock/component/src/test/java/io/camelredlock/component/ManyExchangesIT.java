@@ -17,12 +17,14 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Many exchanges over few keys on several members, some of which fail. */
 @Isolated("keeps all cores busy")
+@Tag("slow")
 final class ManyExchangesIT {
 
     private static final int EXCHANGES = Integer.getInteger("redlock.exchanges", 1_500);

@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** One member that leads a thousand namespaces. */
 @Isolated("counts the threads and the heap of the JVM")
+@Tag("slow")
 final class ManyNamespacesIT {
 
     private static final int NAMESPACES = 1_000;

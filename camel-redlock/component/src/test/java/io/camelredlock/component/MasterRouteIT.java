@@ -87,6 +87,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
+    @Tag("slow")
     void noTickBeforeTheFirstGainAndNeverFromBothMembers(RedisNodes nodes) throws Exception {
         for (int run = 0; run < 5; run++) {
             String namespace = "run" + run;
@@ -177,6 +178,7 @@ final class MasterRouteIT extends TwoMembers {
     }
 
     @Test
+    @Tag("slow")
     void aRemovedBusyRouteLetsTheLeadershipExpire(RedisNodes nodes) throws Exception {
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));

@@ -8,10 +8,12 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import org.apache.camel.builder.RouteBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** If all members have the same schedule, one of them handles each tick. */
+@Tag("slow")
 final class OncePerTickIT {
 
     @RegisterExtension

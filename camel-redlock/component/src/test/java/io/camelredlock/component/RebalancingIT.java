@@ -15,10 +15,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Twelve namespaces that Camel's rebalancing service spreads over the members. */
+@Tag("slow")
 final class RebalancingIT {
 
     @RegisterExtension

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code master:} routes of two camel-main applications on replicated Redis, configured by properties alone. */
 @Tag("after-camel-4.14")
+@Tag("slow")
 final class ReplicatedRedisIT {
 
     private static final Duration FAIL_OVER = Duration.ofSeconds(60);

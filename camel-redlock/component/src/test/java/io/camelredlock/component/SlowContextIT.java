@@ -17,6 +17,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ final class SlowContextIT extends TwoMembers {
 
     @ParameterizedTest
     @ValueSource(strings = {"master", "policy"})
+    @Tag("slow")
     void worksAfterASlowStart(String kind) throws Exception {
         Future<?> start = startUntilRoutesHaveStarted(route(kind, "a"));
 

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * replaced. {@code -Dredlock.long=true} runs 10,000 exchanges over 200 keys.
  */
 @Isolated("keeps all cores busy")
+@Tag("slow")
 final class SoakIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.util.StopWatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stopping context drains and releases each namespace separately. */
@@ -58,6 +59,7 @@ final class StoppingContextIT extends TwoMembers {
     }
 
     @Test
+    @Tag("slow")
     void aStopTakesOneShutdownTimeout() throws Exception {
         a.context.getShutdownStrategy().setTimeout(8);
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
