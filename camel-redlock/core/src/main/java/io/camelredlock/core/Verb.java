@@ -40,6 +40,9 @@ public enum Verb {
 
     /** Returns whether the verb deletes our keys, and so must reach the node even after a reconnect. */
     public boolean isRelease() {
-        return this == RELEASE || this == UNDO;
+        return switch (this) {
+            case RELEASE, UNDO -> true;
+            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, INSPECT, VERIFY, FORCE, STAND -> false;
+        };
     }
 }

@@ -148,7 +148,7 @@ final class LeaderAvailabilityIT {
     }
 
     @Test
-    void aRoundTripOf80MillisecondsIsNoTroubleForTheDefaults(RedisNodes nodes) {
+    void defaultsTolerateARoundTripOf80Milliseconds(RedisNodes nodes) {
         NodeLinks links = nodes.links();
         links.delay(Duration.ofMillis(40));
         Duration ttl = Duration.ofSeconds(Engines.LONG ? 10 : 2);

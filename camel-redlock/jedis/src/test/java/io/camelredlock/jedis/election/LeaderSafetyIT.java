@@ -116,7 +116,7 @@ final class LeaderSafetyIT {
     }
 
     @Test
-    void aSlowListenerHoldsUpNobodyAndNothing(RedisNodes nodes) throws InterruptedException {
+    void aSlowListenerDelaysNeitherLeasesNorOtherMembers(RedisNodes nodes) throws InterruptedException {
         Duration ttl = Duration.ofSeconds(1);
         Redlock redlock = engines.connected(nodes, ttl);
         SlowListener slow = new SlowListener();

@@ -219,7 +219,7 @@ final class CallTimeoutsIT {
     }
 
     @Test
-    void troubleIsRetriedTooAndNoPauseFollowsTheLastAttempt(RedisNodes nodes) throws Exception {
+    void retriesAfterErrorsAndDoesNotPauseAfterTheLastAttempt(RedisNodes nodes) throws Exception {
         nodes.get(0).kill();
         nodes.get(1).kill();
         Redlock redlock = engines.connect(
@@ -280,7 +280,7 @@ final class CallTimeoutsIT {
     }
 
     @Test
-    void senselessTimesAreRefusedByName(RedisNodes nodes) {
+    void namesTheOptionThatHasAnInvalidTime(RedisNodes nodes) {
         Redlock redlock = connect(three(nodes));
         LeaseRequest request = redlock.request("orders");
 

@@ -56,7 +56,7 @@ final class HandoverIT {
     }
 
     @Test
-    void aProcessThatIsKilledAfterwardsTakesNothingWithIt(RedisNodes nodes) {
+    void theAdoptedLeaseSurvivesTheGiversDeath(RedisNodes nodes) {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (JvmProcess giver = JvmProcess.of(MemberJvm.class)
                 .arguments(nodes.addresses(), Long.toString(TTL.toMillis()))

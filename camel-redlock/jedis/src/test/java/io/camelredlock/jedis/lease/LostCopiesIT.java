@@ -156,7 +156,7 @@ final class LostCopiesIT {
     }
 
     @Test
-    void aForeignValueWithoutExpiryIsSomebodyElse(RedisNodes nodes) {
+    void treatsAForeignKeyWithoutExpiryAsHeld(RedisNodes nodes) {
         nodes.forEach(node -> node.command("SET", KEY, "theirs"));
         Redlock redlock = engines.connected(nodes, TTL);
 

@@ -11,7 +11,7 @@ import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.Release;
 import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
-import io.camelredlock.jedis.fixture.Trouble;
+import io.camelredlock.jedis.fixture.ServerFault;
 import io.camelredlock.testkit.Candidate;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
@@ -61,7 +61,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void forgottenScriptsAreNoticedByNobody(RedisNodes nodes) {
+    void aScriptFlushFailsNoCall(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, TTL);
         for (int round = 0; round < 3; round++) {
             forgetScripts(nodes);
@@ -127,7 +127,7 @@ final class ReleaseFaultsIT {
     }
 
     @Test
-    void theVerdictOfAReleaseIsTheMajoritys(RedisNodes nodes) {
+    void theMajorityDecidesTheResultOfARelease(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(2));
         Lease first = Engines.hold(redlock, "first");
         Lease second = Engines.hold(redlock, "second");
@@ -156,8 +156,8 @@ final class ReleaseFaultsIT {
     void aRefusedReleaseNamesNodesAndStopsExtending(RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(2));
         Lease lease = Engines.hold(redlock, "orders");
-        try (AutoCloseable one = Trouble.CANNOT_SAVE.begin(nodes.get(0), KEY);
-                AutoCloseable two = Trouble.CANNOT_SAVE.begin(nodes.get(1), KEY)) {
+        try (AutoCloseable one = ServerFault.CANNOT_SAVE.begin(nodes.get(0), KEY);
+                AutoCloseable two = ServerFault.CANNOT_SAVE.begin(nodes.get(1), KEY)) {
 
             assertThatThrownBy(lease::release)
                     .isInstanceOf(QuorumUnreachableException.class)

@@ -55,7 +55,7 @@ final class RestartAndResetIT {
     }
 
     @Test
-    void aNodeThatForgotDoesNotGiveTheLockAwayTwice(RedisNodes nodes) throws InterruptedException {
+    void anEmptyRestartCausesNoSecondHolder(RedisNodes nodes) throws InterruptedException {
         Lease held = holdAndRestart(nodes);
         Redlock other = Engines.connected(engine(nodes.addresses()));
 

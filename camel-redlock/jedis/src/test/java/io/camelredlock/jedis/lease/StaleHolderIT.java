@@ -35,7 +35,7 @@ final class StaleHolderIT {
     private Path files;
 
     @Test
-    void aProcessThatStoodStillWritesNothingWhenItGoesOn(RedisNodes nodes) throws Exception {
+    void fencingRejectsTheWritesOfAPausedHolder(RedisNodes nodes) throws Exception {
         String url = "jdbc:h2:" + files.resolve("reports") + ";AUTO_SERVER=TRUE";
         Path path = files.resolve("report");
         FencedFile file = new FencedFile(path);

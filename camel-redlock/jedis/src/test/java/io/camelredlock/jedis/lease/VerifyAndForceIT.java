@@ -49,7 +49,7 @@ final class VerifyAndForceIT {
     }
 
     @Test
-    void keysThatAreGoneAreFoundOutBeforeTheNextExtension(RedisNodes nodes) {
+    void verifyDetectsMissingKeysBeforeTheNextExtension(RedisNodes nodes) {
         Redlock redlock = guarded(nodes);
         Lease lease = redlock.tryAcquire("orders").orElseThrow();
         nodes.forEach(node -> node.command("DEL", Engines.key("orders")));
@@ -61,7 +61,7 @@ final class VerifyAndForceIT {
     }
 
     @Test
-    void withoutAQuorumNothingIsKnown(RedisNodes nodes) {
+    void verifyConfirmsNothingWithoutAQuorum(RedisNodes nodes) {
         Lease lease = guarded(nodes).tryAcquire("orders").orElseThrow();
         nodes.get(0).kill();
         nodes.get(1).kill();

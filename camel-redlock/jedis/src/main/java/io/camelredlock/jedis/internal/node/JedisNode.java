@@ -131,7 +131,7 @@ public final class JedisNode implements Node {
     @Override
     public String remark() {
         return Stream.of(locator.remark(), peers.differences())
-                .filter(remark -> !remark.isEmpty())
+                .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
     }
 

@@ -58,6 +58,7 @@ public final class SharedServer {
     }
 
     /** A node that finds the key gone passes on the answer of the other node, which may have removed it. */
+    @SuppressWarnings("FutureReturnValueIgnored") // These futures never fail.
     private Optional<Answer> release(Call call, CallQueue node) {
         CompletableFuture<Answer> own = new CompletableFuture<>();
         List<CompletableFuture<Answer>> pair = join(call.command(), own);
@@ -65,7 +66,7 @@ public final class SharedServer {
             own.complete(answer);
             CompletableFuture<Answer> other =
                     pair.stream().filter(each -> !each.equals(own)).findFirst().orElse(own);
-            var unused = (answer.outcome() == Outcome.LOST ? other : own).thenAccept(call::answer);
+            (answer.outcome() == Outcome.LOST ? other : own).thenAccept(call::answer);
         }));
         refusal.ifPresent(own::complete);
         return refusal;

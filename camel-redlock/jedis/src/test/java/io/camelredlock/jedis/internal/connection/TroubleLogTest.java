@@ -28,7 +28,7 @@ class TroubleLogTest {
     }
 
     @Test
-    void theSameIsNewsOnceAMinute() {
+    void repeatsTheSameTextAtMostOnceAMinute() {
         assertThat(log.isNews("one", 0)).isTrue();
         assertThat(log.isNews("one", MINUTE - 1)).isFalse();
         assertThat(log.isNews("another", MINUTE - 1)).isTrue();

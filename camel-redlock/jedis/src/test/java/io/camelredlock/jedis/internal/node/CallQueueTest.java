@@ -92,7 +92,7 @@ class CallQueueTest {
     }
 
     @Test
-    void nobodySleepsOverACall() {
+    void awaitReturnsAtOnceIfACallIsQueued() {
         queue.offer(acquire);
 
         queue.await(LONG, Sleeper.plain());

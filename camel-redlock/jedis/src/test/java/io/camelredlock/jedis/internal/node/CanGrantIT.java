@@ -9,8 +9,8 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
+import io.camelredlock.jedis.fixture.ServerFault;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;
-import io.camelredlock.jedis.fixture.Trouble;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,18 +51,18 @@ final class CanGrantIT extends SingleNodeFixture {
 
     @ParameterizedTest
     @EnumSource(names = {"OUT_OF_MEMORY", "CANNOT_SAVE", "NO_REPLICAS", "READ_ONLY", "LOADING"})
-    void aNodeThatRefusesWritesIsNeverCalledWellMeanwhile(Trouble trouble) throws Exception {
+    void aNodeThatRefusesWritesNeverReportsOk(ServerFault fault) throws Exception {
         Redlock redlock = Engines.connected(connect());
 
         try (CapturedLog log = new CapturedLog()) {
-            assertIsUnfitDuring(trouble, redlock, log);
+            assertIsUnfitDuring(fault, redlock, log);
             assertIsWellUnasked(redlock, log);
         }
     }
 
-    private void assertIsUnfitDuring(Trouble trouble, Redlock redlock, CapturedLog log) throws Exception {
-        try (AutoCloseable end = trouble.begin(redis, Engines.key("orders"))) {
-            assertStaysUnfit(redlock, trouble.condition(), log);
+    private void assertIsUnfitDuring(ServerFault fault, Redlock redlock, CapturedLog log) throws Exception {
+        try (AutoCloseable end = fault.begin(redis, Engines.key("orders"))) {
+            assertStaysUnfit(redlock, fault.condition(), log);
         }
     }
 

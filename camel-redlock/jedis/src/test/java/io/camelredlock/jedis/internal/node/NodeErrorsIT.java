@@ -104,7 +104,7 @@ final class NodeErrorsIT extends SingleNodeFixture {
     }
 
     @Test
-    void anErrorInACallbackEndsThere() {
+    void anErrorInACallbackDoesNotAffectTheNode() {
         try (Conversation conversation = connect()) {
             AtomicInteger answered = new AtomicInteger();
 

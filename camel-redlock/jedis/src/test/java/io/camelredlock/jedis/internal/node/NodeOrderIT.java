@@ -211,7 +211,7 @@ class NodeOrderIT extends SingleNodeFixture {
     }
 
     @Test
-    void aReleaseIsNoLongerOwedWhenItsTtlIsOver() {
+    void dropsAPendingReleaseAfterItsTtl() {
         Command brief = new Command(Verb.RELEASE, release("job", MINE).resources(), List.of(MINE), 1, List.of(), "m");
         redis.command("SET", "redlock:job", MINE.value());
         cutOff();

@@ -109,7 +109,7 @@ class NodeStatesIT {
     }
 
     @Test
-    void aLoadingNodeIsPatientlyLeftOut() {
+    void aLoadingNodeVotesOnlyAfterItHasLoaded() {
         restartWith("--key-load-delay", "1000", "--loading-process-events-interval-bytes", "1024");
         redis().command("CONFIG", "SET", "key-load-delay", "0");
         redis().command("DEBUG", "POPULATE", "3000");
@@ -140,7 +140,7 @@ class NodeStatesIT {
     }
 
     @Test
-    void aNodeAtItsLimitOfClientsSaysSoAndIsNotStormed() {
+    void reportsMaxclientsAndReconnectsWithBackoff() {
         grantsOnce();
         try (Jedis control = redis().jedis()) {
             control.configSet("maxclients", "1");

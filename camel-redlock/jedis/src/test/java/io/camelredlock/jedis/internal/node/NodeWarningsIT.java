@@ -51,8 +51,8 @@ class NodeWarningsIT {
             nodes.get(0).command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
             nodes.get(0).command("CONFIG", "SET", "maxmemory", "100mb");
 
-            int looked = conversation.observed().size();
-            await().atMost(PATIENCE).until(() -> conversation.observed().size() >= looked + 2);
+            int checks = conversation.observed().size();
+            await().atMost(PATIENCE).until(() -> conversation.observed().size() >= checks + 2);
 
             assertThat(count(log, "allkeys-lru")).isZero();
             nodes.get(0).command("CONFIG", "SET", "maxmemory-policy", "noeviction");

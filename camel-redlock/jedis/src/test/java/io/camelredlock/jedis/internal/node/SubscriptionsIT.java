@@ -172,7 +172,7 @@ class SubscriptionsIT extends SingleNodeFixture {
     }
 
     @Test
-    void aPeerThatVanishedIsMissed() {
+    void reconnectsWhenTheServerFallsSilent() {
         watch(JOB);
         proxy.cut();
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> proxy.connections() > 2);

@@ -77,7 +77,7 @@ class FencingIT extends SingleNodeFixture {
     @ParameterizedTest
     @ValueSource(
             strings = {"9007199254740990", "9223372036854775806", "not a number", "-1", "1e3", "0x10", "nan", " 1", ""})
-    void aCounterThatNoClockExplainsIsNeverCounted(String garbage) {
+    void refusesACounterFarAheadOfTheClock(String garbage) {
         redis.command("HSET", META, "c", garbage);
 
         Answer answer = conversation.ask(acquire("job", MINE));
@@ -89,7 +89,7 @@ class FencingIT extends SingleNodeFixture {
     }
 
     @Test
-    void aFloorThatNoClockExplainsIsNotTakenOver() {
+    void refusesAFloorFarAheadOfTheClock() {
         conversation.ask(acquire("job", MINE));
         long tomorrow = (nodeMillis() + Duration.ofHours(25).toMillis()) * 1_024;
 

@@ -38,7 +38,7 @@ class KeysTest {
     }
 
     @Test
-    void theHelperIsTaggedWithTheKeyOrSharesItsTag() {
+    void theMetaHashIsTaggedWithTheKeyOrSharesItsTag() {
         assertThat(DEFAULT.meta("redlock:job")).isEqualTo("{redlock:job}:meta");
         assertThat(DEFAULT.meta("redlock:{eu}job")).isEqualTo("redlock:{eu}job:meta");
     }
@@ -107,7 +107,7 @@ class KeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{redlock:x}:meta", "{x}:meta", "a{x}b:meta", "{x}:meta~"})
-    void aNameThatCouldBeAHelpersIsRefused(String name) {
+    void refusesANameThatCouldCollideWithAMetaHash(String name) {
         for (Resource resource : List.of(Resource.lock(name), Resource.leadership(name))) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> DEFAULT.check(resource))

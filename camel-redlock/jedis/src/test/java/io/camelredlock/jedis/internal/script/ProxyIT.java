@@ -88,7 +88,7 @@ class ProxyIT {
     }
 
     @Test
-    void severalResourcesAtOnceAreRefusedInWords() {
+    void explainsWhyItRefusesSeveralResources() {
         Redlock redlock = engine();
 
         assertThatThrownBy(() -> redlock.tryAcquire("orders", "invoices"))

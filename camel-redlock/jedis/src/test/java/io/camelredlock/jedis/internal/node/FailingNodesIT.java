@@ -13,7 +13,7 @@ import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Release;
 import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
-import io.camelredlock.jedis.fixture.Trouble;
+import io.camelredlock.jedis.fixture.ServerFault;
 import io.camelredlock.jedis.fixture.Unreachable;
 import io.camelredlock.testkit.Candidate;
 import io.camelredlock.testkit.FaultProxy;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One failing node of three costs only its vote. Two are reported with their causes. All recover by themselves. */
-final class NodeTroubleIT {
+final class FailingNodesIT {
 
     private static final Duration TTL = Duration.ofSeconds(4);
 
@@ -49,13 +49,13 @@ final class NodeTroubleIT {
 
     @ParameterizedTest
     @EnumSource
-    void oneNodeInTroubleIsAbsorbed(Trouble trouble, RedisNodes nodes) throws Exception {
+    void toleratesOneFailingNode(ServerFault fault, RedisNodes nodes) throws Exception {
         RedisNode bad = nodes.get(1);
         Redlock warm = engines.connected(nodes.addresses(), options());
         Lease before = warm.tryAcquire("before").orElseThrow();
         Engines.awaitWhole(nodes, before, TTL);
 
-        try (AutoCloseable end = trouble.begin(bad, Engines.key("orders"))) {
+        try (AutoCloseable end = fault.begin(bad, Engines.key("orders"))) {
             before.extend(TTL);
             assertThat(before.release()).isEqualTo(Release.RELEASED);
             Redlock cold = engines.connect(Engines.at(nodes.addresses()), options());
@@ -66,7 +66,7 @@ final class NodeTroubleIT {
                     .forEach(node -> Engines.await().until(() -> node.pttl(Engines.key("orders")) == -2));
             awaitUnreachableToo().untilAsserted(() -> {
                 warm.tryAcquire("probe"); // some faults show only in the reply to a command
-                assertThat(Engines.condition(warm, bad.address())).matches(trouble.condition());
+                assertThat(Engines.condition(warm, bad.address())).matches(fault.condition());
             });
         }
         awaitWell(warm);
@@ -99,21 +99,21 @@ final class NodeTroubleIT {
 
     @ParameterizedTest
     @EnumSource(names = {"LOADING", "PASSWORD_SET", "FULL", "BUSY", "NO_REPLICAS", "READ_ONLY"})
-    void trafficContinuesAndTheNodeRecovers(Trouble trouble, RedisNodes nodes) throws Exception {
+    void trafficContinuesAndTheNodeRecovers(ServerFault fault, RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), options());
         RedisNode bad = nodes.get(2);
         String key = Engines.key("x");
 
         try (CapturedLog log = new CapturedLog();
-                AutoCloseable end = trouble.begin(bad, key)) {
+                AutoCloseable end = fault.begin(bad, key)) {
             long start = System.nanoTime();
             for (int i = 0; System.nanoTime() - start < Duration.ofMillis(500).toNanos(); i++) {
                 Lease lease = redlock.acquire(redlock.request("traffic-" + i)).orElseThrow();
                 assertThat(lease.release()).isEqualTo(Release.RELEASED);
             }
-            Engines.await().until(() -> !troubles(log).isEmpty()); // the node's thread may be late
-            assertThat(troubles(log)).as("about the node, in half a second").hasSizeBetween(1, 3);
-            assertThat(troubles(log)).allMatch(line -> line.contains(bad.address()));
+            Engines.await().until(() -> !warnings(log).isEmpty()); // the node's thread may be late
+            assertThat(warnings(log)).as("about the node, in half a second").hasSizeBetween(1, 3);
+            assertThat(warnings(log)).allMatch(line -> line.contains(bad.address()));
         }
 
         awaitWell(redlock);
@@ -123,7 +123,7 @@ final class NodeTroubleIT {
     }
 
     /** Returns the log without warnings about slow replies, which a busy machine causes at random. */
-    private static List<String> troubles(CapturedLog log) {
+    private static List<String> warnings(CapturedLog log) {
         return log.lines().stream()
                 .filter(line -> !line.contains("longer than half of nodeTimeout"))
                 .toList();
@@ -131,13 +131,13 @@ final class NodeTroubleIT {
 
     @ParameterizedTest
     @EnumSource(names = {"PASSWORD_SET", "BUSY", "CANNOT_SAVE", "NO_REPLICAS"})
-    void twoNodesInTroubleAreACleanLossWithTheirReason(Trouble trouble, RedisNodes nodes) throws Exception {
+    void twoFailingNodesEndTheLeaseAndAreNamedWithTheirCause(ServerFault fault, RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), Engines.classic(Duration.ofSeconds(2)));
         Lease lease = Engines.hold(redlock, "held");
         List<Loss> losses = new CopyOnWriteArrayList<>();
 
-        try (AutoCloseable one = trouble.begin(nodes.get(0), Engines.key("held"));
-                AutoCloseable two = trouble.begin(nodes.get(1), Engines.key("held"))) {
+        try (AutoCloseable one = fault.begin(nodes.get(0), Engines.key("held"));
+                AutoCloseable two = fault.begin(nodes.get(1), Engines.key("held"))) {
             lease.addListener((lost, loss) -> losses.add(loss));
             Engines.await().until(() -> !lease.isValid() && !losses.isEmpty());
             assertThatThrownBy(() -> redlock.tryAcquire("orders"))
@@ -145,7 +145,7 @@ final class NodeTroubleIT {
                     .hasMessageContaining(nodes.get(0).address())
                     .hasMessageContaining(nodes.get(1).address())
                     .message()
-                    .matches("(?s)" + trouble.condition());
+                    .matches("(?s)" + fault.condition());
         }
 
         assertThat(losses).extracting(Loss::reason).containsExactly(Loss.Reason.EXPIRED);
@@ -155,11 +155,11 @@ final class NodeTroubleIT {
     }
 
     @Test
-    void aFullNodeIsNotStormed(RedisNodes nodes) throws Exception {
+    void reconnectsToAFullNodeWithBackoff(RedisNodes nodes) throws Exception {
         Redlock redlock = engines.connected(nodes.addresses(), options());
         RedisNode full = nodes.get(0);
 
-        try (AutoCloseable end = Trouble.FULL.begin(full, "none")) {
+        try (AutoCloseable end = ServerFault.FULL.begin(full, "none")) {
             for (int i = 0; i < 20; i++) {
                 redlock.acquire(redlock.request("lock-" + i)).orElseThrow().close();
                 Engines.pass(Duration.ofMillis(100));
