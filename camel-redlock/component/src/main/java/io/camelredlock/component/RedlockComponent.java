@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.engine.ComponentOptions;
+import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LossGuard;
-import io.camelredlock.component.internal.options.ComponentOptions;
-import io.camelredlock.component.internal.options.OptionConfigurer;
 import io.camelredlock.core.Redlock;
 import java.util.Map;
 import org.apache.camel.Endpoint;

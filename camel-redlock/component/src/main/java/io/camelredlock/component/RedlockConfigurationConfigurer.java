@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.component.internal.options.BeanOptions;
-import io.camelredlock.component.internal.options.OptionConfigurer;
 
 /** Sets the options of a {@link RedlockConfiguration} for Camel. */
 public class RedlockConfigurationConfigurer extends OptionConfigurer {

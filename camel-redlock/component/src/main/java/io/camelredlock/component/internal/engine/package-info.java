@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs an engine on threads from Camel. */
+/** Passes Camel's options to an engine, and runs it on threads from Camel. */
 @NullMarked
 package io.camelredlock.component.internal.engine;
 

@@ -9,15 +9,15 @@ public final class OptionValues {
 
     private OptionValues() {}
 
-    static boolean isDuration(Class<?> type) {
+    public static boolean isDuration(Class<?> type) {
         return type == long.class || type == Long.class;
     }
 
-    static boolean canParse(Class<?> type) {
+    public static boolean canParse(Class<?> type) {
         return type.isPrimitive() || type.isEnum() || isDuration(type);
     }
 
-    static Object parse(String option, String text, Class<?> type) {
+    public static Object parse(String option, String text, Class<?> type) {
         if (isDuration(type)) {
             return Durations.parse(option, text).toMillis();
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.options;
+package io.camelredlock.component.internal.engine;
 
+import io.camelredlock.component.internal.options.OptionValues;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The one reader of options, for URIs, beans, camel-main and Spring Boot. It parses the text and leaves setting the
- * value to another configurer.
+ * value to another configurer. Released public classes extend it, so it must keep its name and package.
  */
 public class OptionConfigurer extends PropertyConfigurerSupport
         implements GeneratedPropertyConfigurer, PropertyConfigurerGetter {

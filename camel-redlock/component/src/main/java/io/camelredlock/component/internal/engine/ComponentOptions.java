@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.options;
+package io.camelredlock.component.internal.engine;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
