@@ -52,15 +52,6 @@ public final class Membership {
 
     private long refreshes;
 
-    Membership(
-            NodeGroup nodes,
-            Timers timers,
-            RedlockOptions options,
-            UserCallbacks callbacks,
-            ReleaseNotifications notifications) {
-        this(nodes, callbacks, notifications);
-    }
-
     Membership(NodeGroup nodes, UserCallbacks callbacks, ReleaseNotifications notifications) {
         this.nodes = nodes;
         this.timers = nodes.timers();
@@ -207,7 +198,7 @@ public final class Membership {
         }
     }
 
-    private final class RefreshRound implements Round.Course {
+    private final class RefreshRound implements Round.Handler {
 
         private final long number;
         private final CompletableFuture<Void> done;

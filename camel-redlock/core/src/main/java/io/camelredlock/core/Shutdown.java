@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +32,6 @@ final class Shutdown {
 
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
-
-    Shutdown(
-            Function<LeaderElection, CompletionStage<Void>> closeElection,
-            Supplier<CompletableFuture<Void>> closeRest) {
-        this(closeRest);
-    }
 
     /** {@code closeRest} runs after the elections have begun to close. */
     Shutdown(Supplier<CompletableFuture<Void>> closeRest) {

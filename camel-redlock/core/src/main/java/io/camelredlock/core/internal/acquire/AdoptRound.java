@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * nodes that counted for the giver. They have kept the keys throughout, so nobody held the lock in between. Confined to the serial
  * executor of the caller.
  */
-final class AdoptRound implements Round.Course {
+final class AdoptRound implements Round.Handler {
 
     private static final int RETRIES = 4;
 

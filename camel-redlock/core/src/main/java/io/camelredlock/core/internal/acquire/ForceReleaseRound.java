@@ -81,7 +81,7 @@ public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
         return nodes.quorum().isReachedBy(votes.nodes(Vote.Kind.GRANTED, Vote.Kind.HELD, Vote.Kind.LOST));
     }
 
-    private record AllNodes(Verb verb) implements Round.Course {
+    private record AllNodes(Verb verb) implements Round.Handler {
         @Override
         public boolean isDecided(Votes votes) {
             return false;

@@ -88,17 +88,17 @@ final class GrantedNodes {
 
     /** Runs the round. {@code proof} says whether a late grant proves that no other lease relies on its node. */
     CompletableFuture<Votes> ask(
-            IntFunction<@Nullable Command> commands, Round.Course course, BiPredicate<Integer, Vote> proof) {
+            IntFunction<@Nullable Command> commands, Round.Handler handler, BiPredicate<Integer, Vote> proof) {
         isProof = proof;
-        round = new Round(nodes, serial, new Round.Course() {
+        round = new Round(nodes, serial, new Round.Handler() {
             @Override
             public Vote judged(int node, Vote vote) {
-                return course.judged(node, vote);
+                return handler.judged(node, vote);
             }
 
             @Override
             public boolean isDecided(Votes now) {
-                return course.isDecided(now);
+                return handler.isDecided(now);
             }
 
             @Override
@@ -108,7 +108,7 @@ final class GrantedNodes {
 
             @Override
             public void settled(Votes all) {
-                course.settled(all);
+                handler.settled(all);
             }
 
             @Override

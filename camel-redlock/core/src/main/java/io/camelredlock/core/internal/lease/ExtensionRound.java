@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * One extension of one lease (S-E1, S-E2). It asks every node that has the keys, counts those that were full at its start, and
  * measures the new deadline from that start. Confined to the serial executor of the lease.
  */
-final class ExtensionRound implements Round.Course {
+final class ExtensionRound implements Round.Handler {
 
     /** The verdict, the votes, and the nodes that agreed and counted. */
     record Result(ExtensionVerdict.Verdict verdict, Votes votes, BitSet agreed) {

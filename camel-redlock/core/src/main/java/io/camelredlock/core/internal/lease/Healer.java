@@ -60,7 +60,7 @@ final class Healer {
         }
     }
 
-    private final class HealRound implements Round.Course {
+    private final class HealRound implements Round.Handler {
 
         private final Map<Integer, Token> tokens = new HashMap<>();
 

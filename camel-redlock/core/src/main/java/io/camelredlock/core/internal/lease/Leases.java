@@ -2,12 +2,9 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.round.NodeTrust;
-import io.camelredlock.core.internal.time.Timers;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,10 +20,6 @@ public final class Leases {
     private final InFlight releases = new InFlight();
     private final Set<HeldLease> held = Collections.synchronizedSet(new LinkedHashSet<>()); // ordered for replays
     private volatile @Nullable Loss suspension;
-
-    public Leases(NodeGroup nodes, NodeTrust trust, Timers timers, UserCallbacks callbacks, RedlockOptions options) {
-        this(nodes, callbacks);
-    }
 
     public Leases(NodeGroup nodes, UserCallbacks callbacks) {
         this.nodes = nodes;

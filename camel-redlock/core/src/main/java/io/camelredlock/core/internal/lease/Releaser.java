@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Releases one lease by compare-and-delete on every node that ever got one of its tokens, including silent ones
  * (S-C3). Confined to the serial executor of the lease.
  */
-final class Releaser implements Round.Course {
+final class Releaser implements Round.Handler {
 
     private final NodeGroup nodes;
     private final LeaseState lease;

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * Asks the nodes whether they still keep a lease, and changes nothing there. Votes count as in an extension (S-E2). If too many
  * nodes refuse, the lease ends, because no extension could succeed. Confined to the serial executor of the lease.
  */
-final class VerificationRound implements Round.Course {
+final class VerificationRound implements Round.Handler {
 
     private final NodeGroup nodes;
     private final NodeTrust trust;

@@ -35,7 +35,7 @@ public final class FencingRound {
         if (quorum.isReachedBy(fence.settled())) {
             return CompletableFuture.completedFuture(tokens);
         }
-        Round.Course untilClear = votes -> quorum.isReachedBy(agreed(fence, votes))
+        Round.Handler untilClear = votes -> quorum.isReachedBy(agreed(fence, votes))
                 || !quorum.isReachedBy(agreed(fence, votes), votes.outstanding());
         return new Round(nodes, serial, untilClear)
                 .ask(node -> fence.settled().get(node) ? null : raise.apply(node))

@@ -145,7 +145,7 @@ public final class NodeGroup {
     Optional<Answer> submit(int node, Call call) {
         Optional<Answer> refusal = trust.histories().refusal(node, call.command());
         if (refusal.isPresent()) {
-            send(node, NodeHistories.look(call.command()));
+            send(node, NodeHistories.inspection(call.command()));
             return refusal;
         }
         try {

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends one command to each node at once and collects the votes.
  *
- * <p>Everything runs in the owner's serial executor: {@link Course#decided} once, then {@link Course#settled} once. If
+ * <p>Everything runs in the owner's serial executor: {@link Handler#decided} once, then {@link Handler#settled} once. If
  * a step throws, the missing votes count as failed and the order stays the same. The timeout touches no connection
  * (S-C2).
  */
 public final class Round {
 
     /** Tells a round when it is decided, and receives its events. */
-    public interface Course {
+    public interface Handler {
 
         /** Whether the round can end without the missing votes. */
         boolean isDecided(Votes votes);
@@ -52,7 +52,7 @@ public final class Round {
 
     private final NodeGroup nodes;
     private final InlineSerialExecutor serial;
-    private final Course course;
+    private final Handler handler;
     private final CompletableFuture<Votes> decision = new CompletableFuture<>();
     private final @Nullable Call[] calls;
     private final BitSet sent = new BitSet();
@@ -65,10 +65,10 @@ public final class Round {
     private long startNanos;
     private Scheduler.@Nullable Timer timer;
 
-    public Round(NodeGroup nodes, InlineSerialExecutor serial, Course course) {
+    public Round(NodeGroup nodes, InlineSerialExecutor serial, Handler handler) {
         this.nodes = nodes;
         this.serial = serial;
-        this.course = course;
+        this.handler = handler;
         this.calls = new Call[nodes.size()];
         this.votes = Votes.none(nodes.size());
     }
@@ -151,7 +151,7 @@ public final class Round {
                 asked.set(node);
                 verb = command.verb();
                 int voter = node;
-                calls[node] = new Call(command, course.isRenewal(node), answer -> {
+                calls[node] = new Call(command, handler.isRenewal(node), answer -> {
                     nodes.observe(voter, answer.evidence());
                     run(() -> answered(voter, command, answer));
                 });
@@ -180,9 +180,9 @@ public final class Round {
     }
 
     private void answered(int node, Command command, Answer answer) {
-        Vote vote = course.judged(node, nodes.vote(node, command.verb(), answer));
+        Vote vote = handler.judged(node, nodes.vote(node, command.verb(), answer));
         if (votes.of(node) != null) {
-            course.late(node, vote);
+            handler.late(node, vote);
         } else {
             vote(node, vote);
         }
@@ -216,7 +216,7 @@ public final class Round {
     private void count(int node, Vote vote) {
         votes = votes.with(node, vote);
         if (decided) {
-            course.late(node, vote);
+            handler.late(node, vote);
         }
         nodes.metrics().vote(vote.node(), vote.kind(), elapsedNanos());
     }
@@ -225,16 +225,16 @@ public final class Round {
         if (sending) {
             return; // a verdict before the last message is out would let a release overtake what it undoes
         }
-        if (!decided && (votes.isComplete() || course.isDecided(votes))) {
+        if (!decided && (votes.isComplete() || handler.isDecided(votes))) {
             measure();
             decided = true;
-            course.decided(votes);
+            handler.decided(votes);
             decision.complete(votes);
         }
         if (!settled && votes.isComplete()) {
             settled = true;
             cancelTimer();
-            course.settled(votes);
+            handler.settled(votes);
         }
     }
 
