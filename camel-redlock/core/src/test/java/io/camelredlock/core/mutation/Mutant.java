@@ -44,7 +44,11 @@ enum Mutant {
             "StuckTakeoverTest#waitThatCannotMintStartsOver"),
     PROCESSES_START_RIGHT_AFTER_A_STEP(
             "ClockSteps", "quietUntil = Math.max(quietUntil, at + windowNanos);", "", "GUARDED"),
-    VANISHED_KEYS_IGNORED("NodeHistory", "if (shown.vanished()) {", "if (false) {", "GUARDED"),
+    VANISHED_KEYS_IGNORED(
+            "NodeHistory",
+            "if (shown.vanished()) {",
+            "if (false) {",
+            "WaitLengthTest#vanishedKeyDelaysOtherNamesForTheRestOfTheLongestHold"),
     VANISHED_KEYS_FORGOTTEN_BY_RELEASE(
             "ModelScript",
             "new ModelStore.Meta(meta.counter(), \"\", 0, meta.vanishedMillis())",

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * One replacement in the source of a type. Mutating sources keeps test switches out of the product.
  *
  * @param before text that the source contains exactly once; any white space matches any other
- * @param detectedBy {@code Class#method} of a test that must fail, or the random schedules that must find a violation: a takeover mode,
+ * @param detectedBy {@code Class#method} or {@code Class#method(arguments)} of a test that must fail, or the random schedules that must find a violation: a takeover mode,
  *     optionally followed by a colon and extras
  */
 public record Mutation(String name, String type, String before, String after, String detectedBy) {
@@ -63,7 +63,7 @@ public record Mutation(String name, String type, String before, String after, St
     String testClass() throws IOException {
         String test = detectedBy.substring(0, detectedBy.indexOf('#'));
         String source = source(test);
-        assertThat(source.contains(" void " + testMethod() + "()"))
+        assertThat(source.contains(" void " + testMethod() + "("))
                 .as("%s: %s exists", name, detectedBy)
                 .isTrue();
         int start = source.indexOf("\npackage ") + "\npackage ".length();
@@ -71,7 +71,12 @@ public record Mutation(String name, String type, String before, String after, St
     }
 
     String testMethod() {
-        return detectedBy.substring(detectedBy.indexOf('#') + 1);
+        return detectedBy.split("[#(]", -1)[1];
+    }
+
+    /** The arguments of a parameterized test, as text. */
+    List<String> testArguments() {
+        return Stream.of(detectedBy.split("[(,)] *")).skip(1).toList();
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -97,18 +98,31 @@ public abstract class MutationTesting {
     private static boolean fails(ClassLoader world, Mutation mutant) throws IOException, ReflectiveOperationException {
         Class<?> type = world.loadClass(mutant.testClass());
         Constructor<?> constructor = type.getDeclaredConstructor();
-        Method method = type.getDeclaredMethod(mutant.testMethod());
+        Method method = Stream.of(type.getDeclaredMethods())
+                .filter(declared -> declared.getName().equals(mutant.testMethod()))
+                .findFirst()
+                .orElseThrow();
+        Object[] arguments = new Object[method.getParameterCount()];
+        Arrays.setAll(arguments, i -> convert(mutant.testArguments().get(i), method.getParameterTypes()[i]));
         constructor.setAccessible(true);
         method.setAccessible(true);
         Object instance = constructor.newInstance();
         setUp(instance);
         try {
-            method.invoke(instance);
+            method.invoke(instance, arguments);
             return false;
         } catch (InvocationTargetException failed) {
             assertThat(failed.getCause()).isNotInstanceOf(LinkageError.class);
             return true;
         }
+    }
+
+    private static Object convert(String argument, Class<?> type) {
+        return switch (type.getName()) {
+            case "int", "long" -> Integer.valueOf(argument);
+            case "boolean" -> Boolean.valueOf(argument);
+            default -> argument;
+        };
     }
 
     /** A test without its set-up would fail whatever the mutant does. Its annotations belong to another class loader. */

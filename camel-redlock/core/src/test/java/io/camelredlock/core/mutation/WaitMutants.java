@@ -53,15 +53,33 @@ final class WaitMutants {
             new Mutation(
                     "S-T4 a gap bounds the rise",
                     "ClockHistory",
-                    "afterGap.at(grant.sentNanos());",
-                    "GrantTrust.CLEAN;",
+                    "afterGap.at(grant.sentNanos()).orWorse(trust)",
+                    "trust",
                     "DoubleFaultTest#stepBackAndForwardWithinAGapIsOutwaited"),
             new Mutation(
                     "S-T4 random schedules step within a gap",
                     "ClockHistory",
-                    "afterGap.at(grant.sentNanos());",
-                    "GrantTrust.CLEAN;",
+                    "afterGap.at(grant.sentNanos()).orWorse(trust)",
+                    "trust",
                     "GUARDED:double_faults"),
+            new Mutation(
+                    "S-T4 an unknown end counts as none",
+                    "ClockHistory",
+                    "if (endMillis == 0) {",
+                    "if (endMillis <= 0) {",
+                    "ReleasedEvidenceTest#waitsAfterAClockStep"),
+            new Mutation(
+                    "S-T4 a rise after a step is ignored",
+                    "ClockHistory",
+                    "beyondTolerance(riseSinceStep.nanos())",
+                    "0",
+                    "ClockHistoryTest#aRiseAfterAStepOutlastsTheStep"),
+            new Mutation(
+                    "S-T4 a step in a slow reply is dropped",
+                    "ClockRise",
+                    "&& last().fits(low, high)",
+                    "",
+                    "ClockHistoryTest#aStepStillCountsAfterItWasUndone(1000, 200)"),
             new Mutation(
                     "S-T4 a step of days counts like any other",
                     "ClockHistory",
@@ -105,7 +123,7 @@ final class WaitMutants {
                     "",
                     "MixedTtlScheduleTest#shortLeaseSurvivesAToleratedClockStep"));
 
-    /** These cause waits that are needless or too long. */
+    /** These cause waits or refusals that are needless, or waits that are too long. */
     static final List<Mutation> SLOW = List.of(
             new Mutation(
                     "S-T4 released names wait after a pause",
@@ -125,6 +143,18 @@ final class WaitMutants {
                     "return nanos > toleranceNanos ? nanos : 0;",
                     "return nanos;",
                     "WaitLengthTest#expiredGrantNeedsNoWaitWhileClocksAreSteady"),
+            new Mutation(
+                    "S-A5 a single attempt takes keys although it must wait",
+                    "LockRegistry",
+                    "check.isNeeded()",
+                    "false",
+                    "SingleAttemptTest#aMemberThatWouldHaveToWaitLeavesTheLockToTheOthers(true)"),
+            new Mutation(
+                    "S-A6 a split vote is final",
+                    "RetryPlan",
+                    "if (!result.isSplit()) {",
+                    "if (size > 0) {",
+                    "SingleAttemptTest#noTickIsLost(8, down, 0)"),
             new Mutation(
                     "S-T5 no wait is shortened",
                     "TakeoverRule",

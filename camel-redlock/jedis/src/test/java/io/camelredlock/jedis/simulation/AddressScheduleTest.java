@@ -160,6 +160,8 @@ class AddressScheduleTest {
         scene.join();
         scene.pass(10);
         scene.server().stepClock(Duration.ofHours(1));
+        next.link(0).check();
+        scene.pass(10);
 
         takesOver(scene, next.acquire(FailoverScene.MAX_TTL), 5_500);
     }

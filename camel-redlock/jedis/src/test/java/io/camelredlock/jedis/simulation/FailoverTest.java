@@ -111,8 +111,15 @@ class FailoverTest {
     @Test
     void resetSentinelStillCountsWhileAnotherIsDown() {
         FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
-        Contender holder = scene.holder().hearsOnly(0, 1);
-        scene.group(0).listed().forEach(ModelWitness::reset);
+        List<ModelWitness> sentinels = scene.group(0).listed();
+        Contender holder = scene.join().hearsOnly(0, 1);
+        sentinels
+                .get(0)
+                .restart(sentinels, FailoverScene.MAX_TTL); // voids the last answer of the third Sentinel as news
+        scene.pass(5_000);
+        scene.group(0).converge();
+        takesOver(scene, holder.acquire(FailoverScene.MAX_TTL), 2_000);
+        sentinels.forEach(ModelWitness::reset);
         scene.pass(10_000);
 
         assertThat(holder.holds()).isTrue();

@@ -165,8 +165,8 @@ class RoutedMutantsTest extends MutationTesting {
             new Mutation(
                     "S-T6 a step ages an eviction",
                     "NodeHistory",
-                    "GrantTrust trust = clock.judge(evictedMillis + longestMillis, shown.clock());",
-                    "GrantTrust trust = clock.judge(evictedMillis + longestMillis - clock.riseNanos() / 1_000_000, shown.clock());",
+                    "GrantTrust trust = clock.judge(evictedMillis",
+                    "GrantTrust trust = shown.clock().nodeMillis() > evictedMillis + longestMillis ? GrantTrust.CLEAN : clock.judge(evictedMillis",
                     "AddressScheduleTest#clockStepDoesNotAgeAnEviction"),
             new Mutation(
                     "S-T6 an evicting policy is never clean",
