@@ -217,11 +217,14 @@ public final class Pipeline {
         if (!info.mayVote()) {
             note(first, ErrorReply.ofRole(info.refusal()));
         }
-        ScriptReply previous = null;
+        Entry previous = null;
         Evidence evidence = Evidence.NONE;
         for (Entry entry : entries) {
-            if (entry.reply != previous) { // Most commands of a call have the very same reply.
-                previous = entry.reply;
+            // Most commands of a call have the same reply.
+            if (previous == null
+                    || previous.receivedNanos != entry.receivedNanos
+                    || !previous.reply.equals(entry.reply)) {
+                previous = entry;
                 evidence = data.evidence(entry.reply, entry.sentNanos, entry.receivedNanos);
             }
             answer(entry, evidence);

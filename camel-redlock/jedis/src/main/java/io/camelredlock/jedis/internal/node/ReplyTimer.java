@@ -76,12 +76,13 @@ final class ReplyTimer {
     }
 
     /** Waits for a reply for one step at most. {@code sleep} receives the length of the step, and may return early. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only this thread writes.
     void step(LongConsumer sleep) {
         long before = ticker.nanosNotAhead();
         sleep.accept(stepNanos);
         long waited = Math.min(ticker.nanosNotAhead() - before, 2 * stepNanos);
         timedNanos += waited;
-        silentNanos = silentNanos + waited;
+        silentNanos += waited;
     }
 
     /** Waits until the connection has input. If the time runs out first, the next read fails at once. */

@@ -65,7 +65,7 @@ public final class SharedServer {
         Optional<Answer> refusal = node.offer(new Call(call.command(), answer -> {
             own.complete(answer);
             CompletableFuture<Answer> other =
-                    pair.stream().filter(each -> !each.equals(own)).findFirst().orElse(own);
+                    pair.stream().filter(each -> each != own).findFirst().orElse(own);
             (answer.outcome() == Outcome.LOST ? other : own).thenAccept(call::answer);
         }));
         refusal.ifPresent(own::complete);
