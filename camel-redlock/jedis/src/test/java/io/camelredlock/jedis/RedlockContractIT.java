@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -83,6 +84,7 @@ final class RedlockContractIT {
     }
 
     @Nested
+    @Tag("slow")
     final class OnFiveNodesInResp3 extends OverJedis {
         @RegisterExtension
         static final RedisNodesExtension REDIS = embedded(5);
@@ -94,6 +96,7 @@ final class RedlockContractIT {
     }
 
     @Nested
+    @Tag("slow")
     final class InARedisCluster extends OverJedis {
         @RegisterExtension
         static final RedisNodesExtension REDIS = RedisNodesExtension.of(nodes().cluster());
@@ -101,6 +104,7 @@ final class RedlockContractIT {
 
     @Nested
     @Order(Integer.MAX_VALUE)
+    @Tag("slow")
     final class BehindSentinel extends OverJedis {
         @RegisterExtension
         static final ParameterResolver REDIS = new TypeBasedParameterResolver<RedisNodes>() {
@@ -113,6 +117,7 @@ final class RedlockContractIT {
     }
 
     @Nested
+    @Tag("slow")
     final class WithOneOfThreeNodesDead extends OverJedis {
         @RegisterExtension
         static final RedisNodesExtension REDIS = embedded(3);
@@ -125,6 +130,7 @@ final class RedlockContractIT {
     }
 
     @Nested
+    @Tag("slow")
     final class WithOneOfThreeNodesFrozen extends OverJedis {
         @RegisterExtension
         static final RedisNodesExtension REDIS = embedded(3);
@@ -137,6 +143,7 @@ final class RedlockContractIT {
     }
 
     @Nested
+    @Tag("slow")
     final class InContainers extends OverJedis {
         @RegisterExtension
         static final RedisNodesExtension REDIS = on(RedisBackend.CONTAINERS, 3);

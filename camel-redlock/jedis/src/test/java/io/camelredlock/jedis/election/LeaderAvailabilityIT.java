@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** There is a leader whenever there can be one, and it does not change without need. */
+@Tag("slow")
 final class LeaderAvailabilityIT {
 
     @RegisterExtension

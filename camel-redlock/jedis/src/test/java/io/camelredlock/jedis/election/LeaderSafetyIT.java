@@ -25,6 +25,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -65,6 +66,7 @@ final class LeaderSafetyIT {
     }
 
     @Test
+    @Tag("slow")
     void neverTwoLeadersHoweverTheLinksFlap(RedisNodes nodes) {
         NodeLinks[] links = {nodes.links(), nodes.links()};
         Candidate one = new Candidate(flapping(links[0]), "orders").started();
@@ -164,6 +166,7 @@ final class LeaderSafetyIT {
     }
 
     @Test
+    @Tag("slow")
     void cpuStarvationNeverGivesTwoLeaders(RedisNodes nodes) throws InterruptedException {
         Redlock redlock = engines.connected(nodes, Duration.ofSeconds(3));
         Candidate leader = new Candidate(redlock, "orders").leading();

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -169,6 +170,7 @@ class MemberListIT {
     }
 
     @Test
+    @Tag("slow")
     void aSilentMemberExpires() {
         Redlock a = join(Engines.ttl(TTL));
         nodes.forEach(node -> {
@@ -181,6 +183,7 @@ class MemberListIT {
     }
 
     @Test
+    @Tag("slow")
     void theNumberOfNamespacesDoesNotMatter() {
         Redlock one = join(Engines.ttl(TTL));
         for (int i = 0; i < 200; i++) {

@@ -22,11 +22,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members in their own JVMs: freezes, kills, exits, logs and name resolution. */
+@Tag("slow")
 final class CrashIT {
 
     private static final Duration TTL = Duration.ofSeconds(2);

@@ -25,10 +25,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Automatic extension survives faults and stops when the lease ends. */
+@Tag("slow")
 final class ExtensionFaultsIT {
 
     private static final String KEY = Engines.key("orders");

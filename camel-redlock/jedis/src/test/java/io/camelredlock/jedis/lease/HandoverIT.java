@@ -17,6 +17,7 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -56,6 +57,7 @@ final class HandoverIT {
     }
 
     @Test
+    @Tag("slow")
     void theAdoptedLeaseSurvivesTheGiversDeath(RedisNodes nodes) {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (JvmProcess giver = JvmProcess.of(MemberJvm.class)

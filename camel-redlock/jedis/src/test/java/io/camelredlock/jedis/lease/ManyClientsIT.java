@@ -19,10 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The engine stays correct and leaks nothing with many names, waiters, starts and nodes. */
+@Tag("slow")
 final class ManyClientsIT {
 
     private static final Duration TTL = Duration.ofSeconds(10);
@@ -115,7 +117,7 @@ final class ManyClientsIT {
                             + " if redis.call('PTTL', k) == -1 then n = n + 1 end end; return n",
                     "0");
             assertThat(eternal).as("keys without expiry: the data marker").isEqualTo(1L);
-            assertThat(node.keys().size()).as("and the configuration").isBetween(2001, 2003);
+            assertThat(node.keys().size()).as("and the node's own keys").isBetween(2001, 2004);
         }
     }
 

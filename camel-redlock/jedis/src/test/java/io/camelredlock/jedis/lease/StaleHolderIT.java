@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ final class StaleHolderIT {
     private Path files;
 
     @Test
+    @Tag("slow")
     void fencingRejectsTheWritesOfAPausedHolder(RedisNodes nodes) throws Exception {
         String url = "jdbc:h2:" + files.resolve("reports") + ";AUTO_SERVER=TRUE";
         Path path = files.resolve("report");

@@ -27,12 +27,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One failing node of three costs only its vote. Two are reported with their causes. All recover by themselves. */
+@Tag("slow")
 final class FailingNodesIT {
 
     private static final Duration TTL = Duration.ofSeconds(4);

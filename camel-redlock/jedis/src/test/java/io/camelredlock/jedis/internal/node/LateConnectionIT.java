@@ -15,6 +15,7 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -60,6 +61,7 @@ final class LateConnectionIT extends SingleNodeFixture {
     }
 
     @Test
+    @Tag("slow")
     void aLateConnectionIsReplacedWithBackoff() {
         long connections = proxy.connections();
         proxy.delay(Direction.REPLIES, Duration.ofMillis(400));

@@ -21,6 +21,7 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -172,6 +173,7 @@ class SubscriptionsIT extends SingleNodeFixture {
     }
 
     @Test
+    @Tag("slow")
     void reconnectsWhenTheServerFallsSilent() {
         watch(JOB);
         proxy.cut();
