@@ -68,7 +68,7 @@ final class TakeoverWaitIT {
 
     /** All servers are old enough, so they share one wait. Only the first proves that it never granted a lock. */
     private static void unused() {
-        try (Scene unused = unknown();
+        try (Scene idle = unknown();
                 Scene flushed = unknown();
                 Scene reset = unknown();
                 Scene promoted = unknown();
@@ -76,17 +76,17 @@ final class TakeoverWaitIT {
             Engines.pass(LONGEST_HOLD);
             Engines.await().until(() -> Long.parseLong(movable.redis.info("uptime_in_seconds")) > 23);
             for (Scene used : List.of(flushed, reset)) {
-                try (Redlock holder = used.member()) {
-                    holdsAtOnce(holder, "job");
-                }
+                Redlock holder = used.member();
+                holdsAtOnce(holder, "job");
+                holder.close();
                 used.redis.flush();
             }
             reset.redis.command("CONFIG", "RESETSTAT");
             promoted.redis.command("REPLICAOF", "127.0.0.1", Unreachable.port());
             promoted.redis.command("REPLICAOF", "NO", "ONE");
 
-            holdsAtOnce(unused.member(), "first");
-            holdsAtOnce(unused.member(), "second");
+            holdsAtOnce(idle.member(), "first");
+            holdsAtOnce(idle.member(), "second");
             List.of(flushed, reset, promoted).forEach(scene -> assertWholeWait(scene.member(), "job"));
             assertWholeWait(
                     movable.member(movable.address().addressLag(Duration.ofSeconds(1)), RedlockOptions.builder()),
