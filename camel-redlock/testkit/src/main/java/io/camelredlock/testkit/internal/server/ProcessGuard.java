@@ -78,6 +78,7 @@ public final class ProcessGuard {
     }
 
     /** Starts the builder's command as a process that ends with this JVM. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the deletion of the file.
     public Process start(ProcessBuilder builder) throws IOException {
         if (!guard.isAlive() || !owner.isValid()) {
             throw new IOException("the guard of this JVM's child processes was killed; start a new JVM");
@@ -87,7 +88,7 @@ public final class ProcessGuard {
         command.addAll(builder.command());
         Process process = builder.command(command).start();
         // Forget the id before the system reuses it.
-        var unused = process.onExit().thenRun(() -> file.toFile().delete());
+        process.onExit().thenRun(() -> file.toFile().delete());
         return process;
     }
 }
