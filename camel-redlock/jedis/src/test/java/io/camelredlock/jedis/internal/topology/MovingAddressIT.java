@@ -73,7 +73,9 @@ class MovingAddressIT {
     private void loggedWait(RedisNodes nodes, FaultProxy address, Members members) {
         List<String> log = new CopyOnWriteArrayList<>();
         try (JvmProcess member = JvmProcess.of(MemberJvm.class)
-                .jvmOptions("-XX:TieredStopAtLevel=1")
+                .jvmOptions(
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dorg.slf4j.simpleLogger.log.io.camelredlock.core.internal.takeover.TakeoverDelays=info")
                 .arguments(address.address(), "" + TTL.toMillis())
                 .onErrorLine(log::add)
                 .start()) {
