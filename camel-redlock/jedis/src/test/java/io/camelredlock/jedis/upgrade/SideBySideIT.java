@@ -45,9 +45,10 @@ final class SideBySideIT {
         return scenarios.tests();
     }
 
+    /** Nothing here waits for a lease to end, so the members have the default ttl, which outlasts the pauses of a busy machine. */
     private void takeTurnsAndAdopt(Deployment deployment, String settings) {
-        VersionedMember released = deployment.released(settings);
-        VersionedMember current = deployment.current(settings);
+        VersionedMember released = deployment.released("ttl=10000", settings);
+        VersionedMember current = deployment.current("ttl=10000", settings);
 
         deployment.takeTurns(released, current, 20);
         released.acquire();
