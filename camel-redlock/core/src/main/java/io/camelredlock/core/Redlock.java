@@ -122,6 +122,7 @@ public final class Redlock implements AutoCloseable {
     }
 
     /** Like {@link #acquireAsync(LeaseRequest)}, but completes the future on the given executor. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failure.
     public CompletableFuture<Optional<Lease>> acquireAsync(LeaseRequest request, Executor on) {
         AcquireLoop acquisition = registry.acquire(request);
         CompletableFuture<Optional<Lease>> result = acquisition.result().thenApply(lease -> lease.map(held -> held));

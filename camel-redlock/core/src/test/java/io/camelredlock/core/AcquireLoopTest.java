@@ -98,6 +98,7 @@ class AcquireLoopTest {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // The test checks what the callbacks record.
     void localWaitersQueueAndShareAttempts() {
         Lease held = cluster.tryAcquire(a, "orders").orElseThrow();
         List<Integer> served = new ArrayList<>();
@@ -108,7 +109,7 @@ class AcquireLoopTest {
                 lease.orElseThrow().releaseAsync();
             });
         }
-        cluster.pass(Duration.ofMillis(1000));
+        cluster.pass(Duration.ofSeconds(1));
         assertThat(attempts()).isLessThan(5);
 
         cluster.await(held.releaseAsync());
@@ -210,7 +211,7 @@ class AcquireLoopTest {
     @Test
     void aQueuedWaiterReportsAnOutage() {
         a.links().forEach(ModelNode::freeze);
-        contend(a, Duration.ofSeconds(10));
+        assertThat(contend(a, Duration.ofSeconds(10))).isNotDone();
 
         assertThat(cluster.awaitFailure(contend(a, Duration.ofMillis(100))))
                 .isInstanceOf(QuorumUnreachableException.class);

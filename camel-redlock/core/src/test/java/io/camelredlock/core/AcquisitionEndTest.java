@@ -86,6 +86,7 @@ class AcquisitionEndTest {
 
     /** In {@code strict} a single attempt fails although a quorum grants it. Waiters must not wait for its keys to expire. */
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // The test checks only the effect on the nodes.
     void aFailedQuorumWakesItsWaiters() {
         ModelCluster strict = new ModelCluster(3, Takeover.STRICT);
         Member waiter = strict.member("waiter");
@@ -110,6 +111,7 @@ class AcquisitionEndTest {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // The test checks only the effect on the nodes.
     void closingDoesNotReleaseAnAbandonedLease() {
         ModelCluster cluster = new ModelCluster(3);
         ModelCluster.Member a = cluster.member("a");

@@ -77,7 +77,7 @@ class AdoptRoundTest {
         String handover = handover(given);
 
         assertThat(cluster.await(given.releaseAsync())).isEqualTo(Release.HANDED_OVER);
-        giver.redlock().end();
+        cluster.await(giver.redlock().end());
         cluster.pass(Duration.ofMillis(100));
 
         assertThat(adopt(handover).isValid()).isTrue();

@@ -41,7 +41,7 @@ class InterleavingTest {
             scene.setAccessible(true);
             return threads -> play(scene, threads);
         } catch (ReflectiveOperationException missing) {
-            throw new AssertionError(missing);
+            throw new LinkageError("no scene " + name, missing);
         }
     }
 
@@ -49,7 +49,7 @@ class InterleavingTest {
         try {
             return (Runnable) scene.invoke(null, threads);
         } catch (ReflectiveOperationException failed) {
-            throw new AssertionError(failed);
+            throw new LinkageError("the scene cannot be set up", failed);
         }
     }
 

@@ -103,6 +103,7 @@ final class LeaseScenes {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The scene checks the state that the release leaves.
     static Runnable expiryAndRelease(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();
@@ -121,6 +122,7 @@ final class LeaseScenes {
         };
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The scene checks the state that the release leaves.
     static Runnable handoverAndRelease(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();

@@ -103,12 +103,12 @@ class LeaseTest {
 
         a.link(0).freeze();
         a.link(1).freeze();
-        cluster.pass(Duration.ofMillis(2000));
+        cluster.pass(Duration.ofSeconds(2));
         a.link(0).thaw();
         a.link(1).thaw();
         cluster.pass(Duration.ofMillis(300));
         assertThat(losses).isEmpty();
-        assertThat(lease.remaining()).isGreaterThan(Duration.ofMillis(2000));
+        assertThat(lease.remaining()).isGreaterThan(Duration.ofSeconds(2));
     }
 
     @Test
@@ -117,7 +117,7 @@ class LeaseTest {
         Duration before = lease.remaining();
         a.link(0).loseReplies(true);
         a.link(1).loseReplies(true);
-        cluster.pass(Duration.ofMillis(1000));
+        cluster.pass(Duration.ofSeconds(1));
         assertThat(losses).isEmpty();
         assertThat(lease.remaining()).as("silence moves no deadline").isLessThan(before.minusMillis(900));
 
@@ -138,7 +138,7 @@ class LeaseTest {
 
         cluster.servers().get(1).forget();
         cluster.pass(Duration.ofMillis(1600));
-        assertThat(left()).allSatisfy(time -> assertThat(time).isGreaterThan(Duration.ofMillis(2000)));
+        assertThat(left()).allSatisfy(time -> assertThat(time).isGreaterThan(Duration.ofSeconds(2)));
         cluster.servers().get(2).forget();
         cluster.pass(Duration.ofMillis(1600));
 

@@ -86,7 +86,7 @@ class TakeoverTest {
     @Test
     void knowingTheNewDataShortensTheWait() {
         forget(0, 1, 2);
-        contend(b, Duration.ZERO).handle((lease, failure) -> failure); // writes the marker
+        assertThat(cluster.awaitFailure(contend(b, Duration.ZERO))).isInstanceOf(TakeoverPendingException.class);
         cluster.pass(Duration.ofSeconds(2));
 
         assertThat(cluster.await(

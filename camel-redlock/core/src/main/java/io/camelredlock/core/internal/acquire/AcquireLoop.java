@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Repeats attempts until one succeeds, the timeout or the retries are used up, or the caller cancels. Between attempts it waits for
  * a release, an expiry or a node that comes back. Thread-safe.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // The callbacks handle failures, or the caller gets them.
 public final class AcquireLoop implements ReleaseNotifications.Waiter {
 
     private final Timers timers;

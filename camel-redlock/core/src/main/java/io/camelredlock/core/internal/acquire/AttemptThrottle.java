@@ -41,6 +41,7 @@ final class AttemptThrottle {
         return turn.thenCompose(admitted -> attempt.apply(free)).whenComplete((result, failure) -> free.run());
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // A turn never fails.
     private CompletableFuture<Void> awaitTurn(Caller caller) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         long left = caller.giveUpNanos() - timers.nowNotAhead();

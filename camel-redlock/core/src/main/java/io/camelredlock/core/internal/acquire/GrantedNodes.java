@@ -197,8 +197,8 @@ final class GrantedNodes {
 
     /** Passes the result on. If the steps failed or left no held lease, it removes the keys first. */
     <T> CompletableFuture<T> undoUnlessHeld(CompletableFuture<T> steps) {
-        return steps.handle((result, failure) -> held && failure == null ? steps : undo().thenCompose(undone -> steps))
-                .thenCompose(result -> result);
+        return steps.handle((result, failure) -> held && failure == null)
+                .thenCompose(isHeld -> isHeld ? steps : undo().thenCompose(undone -> steps));
     }
 
     private CompletableFuture<?> undo() {

@@ -66,6 +66,7 @@ public final class LockRegistry {
         return loop;
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failure from the loop.
     private AcquireLoop register(
             LeaseRequest request,
             Consumer<AttemptResult> observer,

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * Waits until the lease of any previous holder must have ended (S-T5). The keys are extended meanwhile, however long that takes.
  * A round that starts after the wait mints the fencing tokens (S-F6). Confined to the serial executor of the caller.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // The callbacks handle failures.
 final class TakeoverWait {
 
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverWait.class);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 /** A lock that belongs to a thread, and the end of that thread. */
@@ -98,14 +99,16 @@ class DeadOwnerTest {
         CountDownLatch locked = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(1);
         Thread owner = new Thread(() -> {
-            redlock.lock("orders").lock();
-            locked.countDown();
+            Lock lock = redlock.lock("orders");
+            lock.lock();
             try {
+                locked.countDown();
                 done.await();
             } catch (InterruptedException end) {
                 Thread.currentThread().interrupt();
+            } finally {
+                lock.unlock();
             }
-            redlock.lock("orders").unlock();
         });
         owner.start();
         locked.await();

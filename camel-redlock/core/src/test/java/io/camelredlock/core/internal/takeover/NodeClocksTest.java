@@ -91,7 +91,7 @@ class NodeClocksTest {
 
     /** Samples clocks with these offsets in seconds; {@code ?} skips a node. */
     private void see(String seconds, long wallAheadSeconds) {
-        String[] each = seconds.split(" ");
+        String[] each = seconds.split(" ", -1);
         process = new SettableTicker(wallAheadSeconds * 1000);
         clocks = clocks(each.length);
         for (int node = 0; node < each.length; node++) {

@@ -104,7 +104,8 @@ class PredecessorTest {
         Mandate promoted = new Mandate(OptionalLong.empty(), Duration.ofMillis(LAG));
         grant("run", 90_000, LAG, "");
 
-        history.observe(new Evidence(same, new ClockSample(EPOCH + 5_000, 0, 0), false, "", promoted, 0), () -> 0);
+        history.observe(
+                new Evidence(same, new ClockSample(EPOCH + 5_000, 0, 0), false, "", promoted, 0, 0, true), () -> 0);
 
         assertThat(history.foresee(true, 0)).isEqualTo(GrantTrust.CLEAN);
     }
