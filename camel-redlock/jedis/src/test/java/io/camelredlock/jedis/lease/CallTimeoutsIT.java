@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -183,11 +184,7 @@ final class CallTimeoutsIT {
         nodes.get(1).thaw();
 
         held.forEach(Lease::release);
-        nodes.all().subList(0, 3).forEach(node -> Engines.await().until(() -> hasNoLock(node)));
-    }
-
-    private static boolean hasNoLock(RedisNode node) {
-        return node.keys("redlock:*").isEmpty();
+        nodes.all().subList(0, 3).forEach(node -> Engines.await().until(() -> node.keys("redlock:*"), Set::isEmpty));
     }
 
     @ParameterizedTest
