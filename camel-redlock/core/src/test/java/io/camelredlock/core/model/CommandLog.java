@@ -7,6 +7,7 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.Set;
 /** Counts the commands of one {@link ModelServer}, and notes the grants that nobody released. */
 final class CommandLog {
 
-    private final long[] counts = new long[Verb.values().length];
+    private final Map<Verb, long[]> counts = new EnumMap<>(Verb.class);
     private final Map<Resource, Key> keys = new HashMap<>();
     private List<Token> minted = List.of();
     private long heals;
@@ -28,7 +29,7 @@ final class CommandLog {
     }
 
     void before(Command command, ModelServer server) {
-        counts[command.verb().ordinal()]++;
+        counts.computeIfAbsent(command.verb(), first -> new long[1])[0]++;
         for (Resource resource : command.resources()) {
             Key key = keys.computeIfAbsent(resource, first -> new Key());
             key.endedUnreleased |= key.exists && !server.isHeld(resource);
@@ -62,7 +63,7 @@ final class CommandLog {
     }
 
     long count(Verb verb) {
-        return counts[verb.ordinal()];
+        return counts.getOrDefault(verb, new long[1])[0];
     }
 
     long heals() {

@@ -49,7 +49,7 @@ final class ClockSteps {
         return switch (random.nextInt(4)) {
             case 0 -> 1 + random.nextLong(2 * options.drift().toMillis());
             case 1 -> 1 + random.nextLong(2 * options.ttl().toMillis());
-            case 2 -> (long) Math.pow(HOUR_MILLIS, random.nextDouble());
+            case 2 -> (long) Math.pow((double) HOUR_MILLIS, random.nextDouble());
             default -> HOUR_MILLIS;
         };
     }

@@ -8,6 +8,7 @@ import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -75,7 +76,7 @@ final class Faults {
     }
 
     private void plan() {
-        time.schedule(this::any, rarity * stretch * between(20, 600));
+        time.schedule(this::any, between(20, 600) * rarity * stretch);
     }
 
     /** Ends all faults. */
@@ -187,7 +188,8 @@ final class Faults {
 
     /** One of the faults in this range, which is counted. */
     private Figure count(Figure first, Figure last) {
-        Figure chosen = Figure.values()[random.nextInt(first.ordinal(), last.ordinal() + 1)];
+        List<Figure> range = List.copyOf(EnumSet.range(first, last));
+        Figure chosen = range.get(random.nextInt(range.size()));
         figures.count(chosen);
         return chosen;
     }

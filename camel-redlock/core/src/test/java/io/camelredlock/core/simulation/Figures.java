@@ -2,8 +2,10 @@
 package io.camelredlock.core.simulation;
 
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Counts the events of one or more schedules. */
@@ -70,38 +72,40 @@ public final class Figures {
             return compareTo(FAILED_OVER) >= 0 && compareTo(STATISTICS_RESET) <= 0;
         }
 
-        /** Whether data is lost, or a clock lies. */
+        private boolean disturbsNodes() {
+            return compareTo(KEY_EVICTED) >= 0 || this == FAILED_OVER || this == ADDRESS_MOVED || this == SLOT_MIGRATED;
+        }
+
+        /** Whether a node loses data, or its clock steps. */
         boolean losesData() {
             return compareTo(NODE_RESTARTED_EMPTY) >= 0;
         }
     }
 
-    private final long[] counts = new long[Figure.values().length];
+    private final Map<Figure, Long> counts = new EnumMap<>(Figure.class);
+
+    private boolean hasDisturbedNodes;
 
     public void count(Figure figure) {
         add(figure, 1);
     }
 
     public void add(Figure figure, long more) {
-        counts[figure.ordinal()] += more;
+        counts.merge(figure, more, Long::sum);
+        hasDisturbedNodes |= more > 0 && figure.disturbsNodes();
     }
 
     public void add(Figures more) {
-        Arrays.setAll(counts, i -> counts[i] + more.counts[i]);
+        more.counts.forEach(this::add);
     }
 
     public long of(Figure figure) {
-        return counts[figure.ordinal()];
+        return counts.getOrDefault(figure, 0L);
     }
 
     /** Whether a node has lost data, was replaced or has stepped its clock. */
     boolean hasDisturbedNodes() {
-        for (int i = Figure.KEY_EVICTED.ordinal(); i < counts.length; i++) {
-            if (counts[i] > 0) {
-                return true;
-            }
-        }
-        return of(Figure.FAILED_OVER) + of(Figure.ADDRESS_MOVED) + of(Figure.SLOT_MIGRATED) > 0;
+        return hasDisturbedNodes;
     }
 
     /** The total of all faults. */

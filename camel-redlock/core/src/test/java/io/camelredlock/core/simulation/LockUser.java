@@ -174,13 +174,14 @@ final class LockUser implements SimulatedClient.Work {
     }
 
     private void wantAgain() {
-        acquire(request().timeout(LeaseRequest.FOREVER)).whenComplete(this::gotLast);
+        acquire(request().timeout(LeaseRequest.FOREVER))
+                .whenComplete((lease, failure) -> gotLast(failure == null ? lease.orElse(null) : null, failure));
     }
 
-    private void gotLast(@Nullable Optional<Lease> lease, @Nullable Throwable failure) {
-        if (lease != null && lease.isPresent()) {
+    private void gotLast(@Nullable Lease lease, @Nullable Throwable failure) {
+        if (lease != null) {
             missing = "";
-            hold(lease.get(), () -> {});
+            hold(lease, () -> {});
         } else {
             missing = memberId() + " did not get " + locks + ": " + failure;
             process.later(this::wantAgain, 500);

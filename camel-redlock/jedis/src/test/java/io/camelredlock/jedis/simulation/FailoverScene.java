@@ -22,7 +22,9 @@ import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +122,8 @@ final class FailoverScene {
                     .ttl(ttl)
                     .timeout(LeaseRequest.FOREVER)
                     .autoExtend(true);
-            redlock.acquireAsync(request).thenAccept(granted -> {
+            CompletionStage<Optional<Lease>> attempt = redlock.acquireAsync(request);
+            attempt.thenAccept(granted -> {
                 lease = granted.orElseThrow();
                 referee.granted(Claim.of(lease), clock, name);
             });

@@ -106,29 +106,25 @@ class DoubleFaultTest {
 
     @Test
     void stepBackAndForwardWithinAGapIsOutwaited() {
-        atEveryTtl(scene -> {
-            scene.cut(scene.waiter(), true);
-            scene.step(-60_000);
-            Lease lease = scene.hold();
-            scene.pass(scene.ttlMillis() / 2);
-            scene.cut(scene.holder(), true);
-            scene.step(60_000);
-            scene.cut(scene.waiter(), false);
-
-            scene.assertOutwaits(lease);
-        });
+        stepBackAndForwardWithinAGap(scene -> {});
     }
 
     @Test
     void markerThatWasWrittenWithinAGapHasNoAge() {
+        stepBackAndForwardWithinAGap(scene -> {
+            scene.servers().forEach(ModelServer::flush);
+            scene.servers().forEach(scene::mark);
+        });
+    }
+
+    private static void stepBackAndForwardWithinAGap(Consumer<TakeoverScene> betweenTheSteps) {
         atEveryTtl(scene -> {
             scene.cut(scene.waiter(), true);
             scene.step(-60_000);
             Lease lease = scene.hold();
             scene.pass(scene.ttlMillis() / 2);
             scene.cut(scene.holder(), true);
-            scene.servers().forEach(ModelServer::flush);
-            scene.servers().forEach(scene::mark);
+            betweenTheSteps.accept(scene);
             scene.step(60_000);
             scene.cut(scene.waiter(), false);
 

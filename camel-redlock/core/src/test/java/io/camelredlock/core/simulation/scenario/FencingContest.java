@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -98,7 +100,8 @@ final class FencingContest {
 
     private void contend(Redlock redlock, SecondRounds rounds) {
         LeaseRequest request = redlock.request("lock").timeout(TTL.multipliedBy(30));
-        redlock.acquireAsync(request).whenComplete((lease, failure) -> {
+        CompletionStage<Optional<Lease>> attempt = redlock.acquireAsync(request);
+        attempt.whenComplete((lease, failure) -> {
             if (failure == null) {
                 lease.ifPresent(this::granted);
                 raised += rounds.hadOne() ? 1 : 0;

@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +33,7 @@ import java.util.stream.IntStream;
 public final class RollingChange {
 
     /** The node numbers before and after the change. */
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     public enum Change {
         ONE_NODE_IS_REPLACED(List.of(0, 1, 2), List.of(0, 1, 3)),
         THREE_NODES_BECOME_FIVE(List.of(0, 1, 2), List.of(0, 1, 2, 3, 4)),
@@ -185,7 +188,8 @@ public final class RollingChange {
             LeaseRequest request = redlock.request("lock")
                     .timeout(TTL.multipliedBy(random.nextInt(1, 4)))
                     .autoExtend(random.nextBoolean());
-            redlock.acquireAsync(request).whenComplete((lease, failure) -> {
+            CompletionStage<Optional<Lease>> attempt = redlock.acquireAsync(request);
+            attempt.whenComplete((lease, failure) -> {
                 if (failure == null && lease.isPresent()) {
                     hold(lease.get());
                 } else {
