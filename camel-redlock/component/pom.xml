@@ -122,6 +122,13 @@
       <artifactId>camel-platform-http</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Camel's model carries its annotations, and javac warns without them. -->
+    <dependency>
+      <groupId>jakarta.xml.bind</groupId>
+      <artifactId>jakarta.xml.bind-api</artifactId>
+      <version>4.0.4</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.activemq</groupId>
       <artifactId>artemis-jakarta-server</artifactId>

@@ -144,7 +144,7 @@ public final class Membership {
 
     private void ask(Duration stay, String who, CompletableFuture<Void> done) {
         Command stand = new Command(Verb.STAND, List.of(), List.of(), stay.toMillis(), List.of(), who);
-        new Round(nodes, serial, new RefreshRound(++refreshes, done)).ask(node -> stand);
+        new Round(nodes, serial, new RefreshRound(++refreshes, done)).start(node -> stand);
     }
 
     private void schedule() {

@@ -7,6 +7,7 @@ import io.camelredlock.core.internal.acquire.InspectRound;
 import io.camelredlock.core.internal.acquire.LockRegistry;
 import io.camelredlock.core.internal.acquire.ThreadHolds;
 import io.camelredlock.core.internal.acquire.ThreadLock;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.election.ElectionEvents;
 import io.camelredlock.core.internal.lease.Handover;
@@ -122,13 +123,12 @@ public final class Redlock implements AutoCloseable {
     }
 
     /** Like {@link #acquireAsync(LeaseRequest)}, but completes the future on the given executor. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failure.
     public CompletableFuture<Optional<Lease>> acquireAsync(LeaseRequest request, Executor on) {
         AcquireLoop acquisition = registry.acquire(request);
         CompletableFuture<Optional<Lease>> result = acquisition.result().thenApply(lease -> lease.map(held -> held));
         CompletableFuture<Optional<Lease>> delivered =
                 callbacks.deliver(result, on, lease -> lease.ifPresent(Lease::releaseAsync));
-        delivered.whenComplete((lease, failure) -> {
+        Guard.whenDone(delivered, (lease, failure) -> {
             if (!result.isDone()) { // cancelled, or timed out by its owner
                 acquisition.abort();
             }

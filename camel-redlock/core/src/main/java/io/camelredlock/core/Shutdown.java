@@ -50,8 +50,9 @@ final class Shutdown {
             List<CompletableFuture<?>> ends = new ArrayList<>();
             elections.forEach(election -> ends.add(election.close().toCompletableFuture()));
             ends.add(closeRest.get());
-            CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
-                    .whenComplete((all, unreachable) -> released.complete(null));
+            Guard.whenDone(
+                    CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new)),
+                    (all, unreachable) -> released.complete(null));
         }
         return released;
     }

@@ -6,6 +6,7 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * Repeats attempts until one succeeds, the timeout or the retries are used up, or the caller cancels. Between attempts it waits for
  * a release, an expiry or a node that comes back. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // The callbacks handle failures, or the caller gets them.
 public final class AcquireLoop implements ReleaseNotifications.Waiter {
 
     private final Timers timers;
@@ -79,7 +79,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
                 }
             });
             boolean isFirst = queue.join(request.resources(), turn);
-            result.whenComplete((lease, failure) -> serial.run(() -> queue.leave(request.resources(), turn)));
+            Guard.whenDone(result, (lease, failure) -> serial.run(() -> queue.leave(request.resources(), turn)));
             if (isFirst) {
                 attempt();
             } else {
@@ -95,7 +95,11 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
 
     /** Cancels, and releases the lease if the loop has just won it. */
     public void abort() {
-        result.thenAccept(lease -> lease.ifPresent(this::giveBack));
+        Guard.whenDone(result, (lease, failure) -> {
+            if (failure == null) {
+                lease.ifPresent(this::giveBack);
+            }
+        });
         cancel();
     }
 
@@ -106,7 +110,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
 
     private void giveBack(HeldLease lease) {
         running.started();
-        lease.giveBack().whenComplete((release, failure) -> running.ended());
+        Guard.whenDone(lease.giveBack(), (release, failure) -> running.ended());
     }
 
     @Override
@@ -148,8 +152,9 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
         plan.attemptStarted();
         retry.cancel();
         running.started();
-        attempt.apply(caller)
-                .whenComplete((outcome, failure) -> serial.run(() -> {
+        Guard.whenDone(
+                attempt.apply(caller),
+                (outcome, failure) -> serial.run(() -> {
                     if (failure == null) {
                         attempted(outcome);
                     } else {

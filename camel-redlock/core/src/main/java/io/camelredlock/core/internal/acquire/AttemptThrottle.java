@@ -2,6 +2,7 @@
 package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Scheduler;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.time.Timers;
 import java.util.Queue;
@@ -41,7 +42,6 @@ final class AttemptThrottle {
         return turn.thenCompose(admitted -> attempt.apply(free)).whenComplete((result, failure) -> free.run());
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // A turn never fails.
     private CompletableFuture<Void> awaitTurn(Caller caller) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         long left = caller.giveUpNanos() - timers.nowNotAhead();
@@ -49,7 +49,7 @@ final class AttemptThrottle {
             admit(turn);
         } else {
             Scheduler.Timer timeout = timers.after(left, () -> admit(turn));
-            turn.thenRun(timeout::cancel);
+            Guard.whenDone(turn, (admitted, never) -> timeout.cancel());
             waiting.add(turn);
             admitWaiting();
         }

@@ -117,7 +117,8 @@ final class GrantedNodes {
                 joinLate();
             }
         });
-        return round.askNow(nodes.timeout(), commands);
+        round.startNow(nodes.timeout(), commands);
+        return round.decision();
     }
 
     void relyOn(BitSet granted) {

@@ -4,6 +4,7 @@ package io.camelredlock.core.internal.acquire;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockClosedException;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.Handover;
@@ -66,7 +67,6 @@ public final class LockRegistry {
         return loop;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failure from the loop.
     private AcquireLoop register(
             LeaseRequest request,
             Consumer<AttemptResult> observer,
@@ -80,7 +80,7 @@ public final class LockRegistry {
                     return result;
                 }));
         loops.add(loop);
-        loop.result().whenComplete((lease, failure) -> loops.remove(loop));
+        Guard.whenDone(loop.result(), (lease, failure) -> loops.remove(loop));
         if (closed) {
             loop.cancel();
         }

@@ -3,6 +3,7 @@ package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
@@ -22,7 +23,6 @@ import org.slf4j.LoggerFactory;
  * Waits until the lease of any previous holder must have ended (S-T5). The keys are extended meanwhile, however long that takes.
  * A round that starts after the wait mints the fencing tokens (S-F6). Confined to the serial executor of the caller.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // The callbacks handle failures.
 final class TakeoverWait {
 
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverWait.class);
@@ -68,7 +68,7 @@ final class TakeoverWait {
         HeldLease lease = grants.keepAlive();
         lease.state().onEnd(loss -> caller.serial().run(this::giveUp));
         // A step that throws fails the caller, and so ends the wait here.
-        caller.done().whenComplete((result, failure) -> caller.serial().run(this::giveUp));
+        Guard.whenDone(caller.done(), (result, failure) -> caller.serial().run(this::giveUp));
         // The shortest limit covers a wait that any caller has time for, and the round after it.
         timeout.set(Math.max(caller.giveUpNanos() - start, 2 * nodes.timeout().toNanos()), () -> {
             timedOut = true;
@@ -88,8 +88,9 @@ final class TakeoverWait {
             next.set(leftNanos(), () -> mint(lease)); // the timer fired early
             return;
         }
-        lease.mint()
-                .whenComplete((minted, failure) -> caller.serial().run(() -> {
+        Guard.whenDone(
+                lease.mint(),
+                (minted, failure) -> caller.serial().run(() -> {
                     if (failure == null && minted.isPresent()) {
                         fences.complete(minted);
                     } else if (!fences.isDone()) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.concurrent;
 
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +21,13 @@ public final class Guard {
         } catch (RuntimeException | Error failure) {
             log(failure, message, subject);
         }
+    }
+
+    /** Runs the action when the stage completes, and logs what it throws, which {@code whenComplete} would hide. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The action receives the stage's failure, and its own is logged.
+    public static <T> void whenDone(CompletionStage<T> stage, BiConsumer<T, @Nullable Throwable> action) {
+        stage.whenComplete(
+                (value, failure) -> run(() -> action.accept(value, failure), "A step after {} failed", stage));
     }
 
     static void log(Throwable failure, String message, Object subject) {

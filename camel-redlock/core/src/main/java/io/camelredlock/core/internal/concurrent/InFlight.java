@@ -16,6 +16,7 @@ public final class InFlight {
         running.incrementAndGet();
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // Each waiter is its own future, so identity is right.
     public void ended() {
         if (running.decrementAndGet() == 0) {
             // The count is read again, because a waiter that has just arrived may wait for a newer operation.

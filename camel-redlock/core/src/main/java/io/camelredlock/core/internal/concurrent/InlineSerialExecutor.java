@@ -44,6 +44,7 @@ public final class InlineSerialExecutor {
     }
 
     /** Starts asynchronous steps in this executor. If the start throws, the result fails. */
+    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose unwraps the nested future.
     public <T> CompletableFuture<T> compose(Supplier<CompletableFuture<T>> steps) {
         return CompletableFuture.supplyAsync(steps, this::run).thenCompose(result -> result);
     }

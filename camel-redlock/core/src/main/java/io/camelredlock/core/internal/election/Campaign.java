@@ -6,6 +6,7 @@ import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.internal.acquire.AcquireLoop;
 import io.camelredlock.core.internal.acquire.AttemptResult;
 import io.camelredlock.core.internal.acquire.LockRegistry;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.lease.HeldLease;
@@ -64,8 +65,9 @@ public final class Campaign {
 
     private void follow(AcquireLoop loop) {
         running = loop;
-        loop.result()
-                .whenComplete((lease, failure) -> serial.run(() -> {
+        Guard.whenDone(
+                loop.result(),
+                (lease, failure) -> serial.run(() -> {
                     if (running != loop) {
                         return;
                     }

@@ -4,6 +4,7 @@ package io.camelredlock.core.internal.election;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.Losses;
@@ -12,6 +13,7 @@ import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +69,9 @@ public final class LeadershipTerm {
             announced = true;
             whenWon.accept(this);
         } else {
-            lease.extension(lease.state().request().ttl())
-                    .whenComplete((left, failure) -> serial.run(() -> announce(whenWon, failure)));
+            Guard.whenDone(
+                    lease.extension(lease.state().request().ttl()),
+                    (left, failure) -> serial.run(() -> announce(whenWon, failure)));
         }
     }
 
@@ -135,7 +138,7 @@ public final class LeadershipTerm {
     }
 
     /** Releases the lease. If that fails, the lease expires. */
-    public CompletableFuture<?> release() {
+    public CompletionStage<?> release() {
         over = true;
         stepDown.cancel();
         try {

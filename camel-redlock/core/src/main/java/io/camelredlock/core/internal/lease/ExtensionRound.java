@@ -72,7 +72,7 @@ final class ExtensionRound implements Round.Handler {
         deadline = lease.startExtension(trust.validity(Duration.ofMillis(ttl.toMillis())));
         Duration timeout = Duration.ofNanos(
                 Math.max(lease.request().ttl().toNanos() / 10, nodes.timeout().toNanos()));
-        round.askNow(timeout, node -> lease.command(nodes, node, verb, ttl, fences));
+        round.startNow(timeout, node -> lease.command(nodes, node, verb, ttl, fences));
     }
 
     @Override

@@ -31,6 +31,10 @@ import java.util.zip.CRC32;
 public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) {
 
     /** Names the version of the format. */
+    /** A hand-over string stores the index in this list, so only append to it. */
+    private static final List<Resource.Space> SPACES =
+            List.of(Resource.Space.LOCK, Resource.Space.LEADERSHIP, Resource.Space.MEMBERS);
+
     private static final String PREFIX = "redlock1.";
 
     /** One resource of the lease. */
@@ -101,7 +105,7 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
         out.writeLong(ttlMillis);
         out.writeShort(resources.size());
         for (Held held : resources) {
-            out.writeByte(held.resource().space().ordinal());
+            out.writeByte(SPACES.indexOf(held.resource().space()));
             out.writeUTF(held.resource().name());
             out.writeLong(held.fence());
         }
@@ -148,7 +152,7 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
         long ttlMillis = in.readLong();
         List<Held> resources = new ArrayList<>();
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            Resource.Space space = Resource.Space.values()[in.readUnsignedByte()];
+            Resource.Space space = SPACES.get(in.readUnsignedByte());
             resources.add(new Held(new Resource(space, in.readUTF()), in.readLong()));
         }
         List<Share> nodes = new ArrayList<>();

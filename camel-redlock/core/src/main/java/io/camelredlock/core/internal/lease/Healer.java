@@ -47,7 +47,7 @@ final class Healer {
         nextNanos = nodes.timers().now() + nodes.timeout().toNanos();
         healedBefore = true;
         HealRound heal = new HealRound();
-        new Round(nodes, lease.serial(), heal).ask(heal::command);
+        new Round(nodes, lease.serial(), heal).start(heal::command);
         busy = true; // set last, because only a round that has started is sure to end
         return true;
     }

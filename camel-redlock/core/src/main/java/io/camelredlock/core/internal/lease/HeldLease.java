@@ -69,7 +69,9 @@ public final class HeldLease implements Lease {
 
     /** Extends and mints new fencing tokens (S-F6); empty if no quorum agrees on them. */
     public CompletableFuture<Optional<List<Long>>> mint() {
-        return extender.submit(Verb.MINT, null, this::raise).thenCompose(raised -> raised);
+        // Inside the serial executor, submit only queues the round. So raise is attached in time, and runs there too.
+        return serial.compose(
+                () -> extender.submit(Verb.MINT, null, minted -> minted).thenCompose(this::raise));
     }
 
     private CompletableFuture<Optional<List<Long>>> raise(ExtensionRound.Result minted) {
@@ -198,7 +200,7 @@ public final class HeldLease implements Lease {
 
     private String handOver() {
         state.end(Losses.HANDED_OVER);
-        if (state.loss() != Losses.HANDED_OVER) { // another thread released it first
+        if (!Losses.HANDED_OVER.equals(state.loss())) { // another thread released it first
             throw state.lostException();
         }
         return state.copies().handover(nodes, state.request(), state.fences()).encode();
@@ -227,7 +229,7 @@ public final class HeldLease implements Lease {
     @Override
     public void close() {
         try {
-            if (state.loss() != Losses.ABANDONED) {
+            if (!Losses.ABANDONED.equals(state.loss())) {
                 release();
             }
         } catch (RedlockException unreachable) {

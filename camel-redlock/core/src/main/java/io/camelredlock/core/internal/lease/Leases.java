@@ -2,6 +2,7 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Loss;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.NodeGroup;
@@ -70,7 +71,7 @@ public final class Leases {
     public CompletableFuture<Void> close() {
         List.copyOf(held).forEach(lease -> {
             lease.state().end(Losses.CLOSED);
-            lease.giveBack();
+            Guard.whenDone(lease.giveBack(), (release, unreachable) -> {}); // keys that stay will expire
         });
         return releases.idle();
     }

@@ -8,6 +8,7 @@ import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
@@ -41,7 +42,7 @@ final class Releaser implements Round.Handler {
     /** Ends the lease at once, and starts or joins its release. Any thread may call it, also again after a failure. */
     CompletableFuture<Release> begin() {
         CompletableFuture<Release> result = new CompletableFuture<>();
-        result.whenComplete((release, failure) -> running.ended());
+        Guard.whenDone(result, (release, failure) -> running.ended());
         running.started();
         try {
             lease.isValid(); // an expiry that nobody has noticed yet stays the reason
@@ -60,7 +61,7 @@ final class Releaser implements Round.Handler {
     }
 
     private void release(CompletableFuture<Release> result) {
-        if (lease.loss() == Losses.HANDED_OVER) {
+        if (Losses.HANDED_OVER.equals(lease.loss())) {
             result.complete(Release.HANDED_OVER);
             return;
         }
@@ -70,7 +71,7 @@ final class Releaser implements Round.Handler {
         }
         waiting.add(result);
         if (waiting.size() == 1) {
-            new Round(nodes, lease.serial(), this).askNow(nodes.timeout(), this::command);
+            new Round(nodes, lease.serial(), this).startNow(nodes.timeout(), this::command);
         }
     }
 

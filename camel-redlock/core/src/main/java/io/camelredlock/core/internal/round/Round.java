@@ -75,19 +75,25 @@ public final class Round {
 
     /** Sends each node its command, unless that is null, and returns the votes that decide the round. Call it once. */
     public CompletableFuture<Votes> ask(IntFunction<@Nullable Command> commands) {
-        return ask(nodes.timeout(), commands);
-    }
-
-    public CompletableFuture<Votes> ask(Duration timeout, IntFunction<@Nullable Command> commands) {
-        run(() -> {
-            send(timeout, commands);
-            progress();
-        });
+        start(commands);
         return decision;
     }
 
-    /** Like {@link #ask}, for a caller in the serial executor. It sends at once, but all events still follow the caller's step. */
-    public CompletableFuture<Votes> askNow(Duration timeout, IntFunction<@Nullable Command> commands) {
+    /** Like {@link #ask}, for an owner that acts through its handler. */
+    public void start(IntFunction<@Nullable Command> commands) {
+        run(() -> {
+            send(nodes.timeout(), commands);
+            progress();
+        });
+    }
+
+    /** Completes with the votes that decide the round. */
+    public CompletableFuture<Votes> decision() {
+        return decision;
+    }
+
+    /** Like {@link #start}, for a caller in the serial executor. It sends at once, but all events still follow the caller's step. */
+    public void startNow(Duration timeout, IntFunction<@Nullable Command> commands) {
         try {
             send(timeout, commands);
             if (sent.cardinality() < calls.length) {
@@ -98,7 +104,6 @@ public final class Round {
                 throw failure;
             });
         }
-        return decision;
     }
 
     private void run(Runnable step) {

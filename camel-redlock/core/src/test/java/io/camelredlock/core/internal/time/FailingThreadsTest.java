@@ -109,7 +109,7 @@ class FailingThreadsTest {
         cluster.pass(OUTAGE);
         assertThat(refused).as("timers that were refused").isPositive();
         exhausted = false;
-        engine.acquireAsync(engine.request("anything")); // the next call retries the refused timers
+        assertThat(engine.acquireAsync(engine.request("anything"))).isNotDone(); // this call retries the refused timers
         cluster.pass(OUTAGE);
 
         assertThat(election.isLeader()).isTrue();

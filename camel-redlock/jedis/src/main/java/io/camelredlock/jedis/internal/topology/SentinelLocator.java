@@ -5,6 +5,7 @@ import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.topology.MajorityMaster.Term;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ public final class SentinelLocator extends WitnessedLocator {
 
     @Override
     Binding bind(Term term) {
-        return new ProbedBinding(term);
+        return new ProbedBinding(super.bind(term));
     }
 
     private synchronized boolean accepts(Master master, String runId) {
@@ -70,13 +71,29 @@ public final class SentinelLocator extends WitnessedLocator {
     }
 
     /** Sentinels may name a service or a host name, which can pass to another server within one epoch (S-D2). */
-    private final class ProbedBinding extends TermBinding {
+    private final class ProbedBinding implements Binding {
 
+        private final Binding named;
         private final AddressProbe.Watch watch;
 
-        ProbedBinding(Term term) {
-            super(term);
-            this.watch = probe.watch(master().address());
+        ProbedBinding(Binding named) {
+            this.named = named;
+            this.watch = probe.watch(named.master().address());
+        }
+
+        @Override
+        public Master master() {
+            return named.master();
+        }
+
+        @Override
+        public OptionalLong askedNanos() {
+            return named.askedNanos();
+        }
+
+        @Override
+        public String explain(String cause) {
+            return named.explain(cause);
         }
 
         @Override
@@ -85,13 +102,13 @@ public final class SentinelLocator extends WitnessedLocator {
                 throw new JedisConnectionException("the Sentinels name the master by different addresses, and this"
                         + " one leads the member to another server");
             }
-            super.connected(runId);
+            named.connected(runId);
             watch.connected(runId);
         }
 
         @Override
         public boolean isValid() {
-            return super.isValid() && watch.isValid();
+            return named.isValid() && watch.isValid();
         }
     }
 }

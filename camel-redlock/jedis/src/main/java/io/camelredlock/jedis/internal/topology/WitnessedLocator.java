@@ -101,7 +101,7 @@ abstract class WitnessedLocator implements MasterLocator {
     }
 
     /** Lasts as long as the majority keeps naming its master. */
-    class TermBinding implements Binding {
+    private final class TermBinding implements Binding {
 
         private final Term term;
         private final Master master;
