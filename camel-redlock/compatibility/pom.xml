@@ -201,7 +201,7 @@
             <!-- Jedis 8 warns whenever the tests' own clients are made; some tests count warnings. -->
             <org.slf4j.simpleLogger.log.redis.clients>error</org.slf4j.simpleLogger.log.redis.clients>
             <!-- A test reads that a node votes again. -->
-            <org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.TroubleLog>info</org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.TroubleLog>
+            <org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>info</org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -75,7 +75,7 @@
         <configuration>
           <systemPropertyVariables>
             <!-- Tests read that a node votes again, which is no warning. -->
-            <org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.TroubleLog>info</org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.TroubleLog>
+            <org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>info</org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>
           </systemPropertyVariables>
         </configuration>
       </plugin>

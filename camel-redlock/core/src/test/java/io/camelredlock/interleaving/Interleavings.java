@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Interleavings {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final int departures;
     private final List<Integer> path = new ArrayList<>();
@@ -162,7 +162,7 @@ public final class Interleavings {
         Runnable check = scene.apply(this);
         try {
             passOn(null);
-            if (!over.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!over.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new AssertionError("a thread waits for what another has to do");
             }
             running = false;

@@ -66,7 +66,7 @@ final class LeaderAvailabilityIT {
 
         Duration outage = Duration.ofSeconds(Engines.LONG ? 30 : 4);
         Engines.await()
-                .atMost(outage.plus(Engines.PATIENCE))
+                .atMost(outage.plus(Engines.TIMEOUT))
                 .during(outage)
                 .until(() -> !one.isLeader() && !other.isLeader());
         assertThat(one.told()).isEmpty();
@@ -162,7 +162,7 @@ final class LeaderAvailabilityIT {
                 .leading();
 
         Duration time = ttl.multipliedBy(Engines.LONG ? 10 : 3);
-        Engines.await().atMost(time.plus(Engines.PATIENCE)).during(time).until(leader::isLeader);
+        Engines.await().atMost(time.plus(Engines.TIMEOUT)).during(time).until(leader::isLeader);
 
         assertThat(leader.told()).containsExactly("gained");
     }

@@ -34,7 +34,7 @@ final class CloseWithoutTimersIT {
 
     private static void close(Redlock redlock) {
         CompletableFuture<Void> closed = CompletableFuture.runAsync(redlock::close, task -> new Thread(task).start());
-        closed.orTimeout(Engines.PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join();
+        closed.orTimeout(Engines.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     @Test

@@ -156,7 +156,7 @@ final class CrashIT {
             ending.terminate();
 
             Engines.await().until(next::isLeader);
-            assertThat(ending.awaitExit(Engines.PATIENCE)).hasValue(143); // by SIGTERM
+            assertThat(ending.awaitExit(Engines.TIMEOUT)).hasValue(143); // by SIGTERM
             assertThat(next.election().leader()).contains(next.election().memberId());
         }
     }
@@ -169,7 +169,7 @@ final class CrashIT {
 
             ending.send("end");
 
-            assertThat(ending.awaitExit(Engines.PATIENCE)).hasValue(0);
+            assertThat(ending.awaitExit(Engines.TIMEOUT)).hasValue(0);
         }
     }
 

@@ -4,12 +4,12 @@ package io.camelredlock.jedis.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.Release;
-import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.ServerFault;
 import io.camelredlock.testkit.Candidate;

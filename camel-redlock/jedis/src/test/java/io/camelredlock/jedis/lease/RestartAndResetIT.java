@@ -61,7 +61,7 @@ final class RestartAndResetIT {
 
         assertThatThrownBy(() -> other.tryAcquire("orders")).isInstanceOf(TakeoverPendingException.class);
         Lease next =
-                other.acquire(other.request("orders").timeout(Engines.PATIENCE)).orElseThrow();
+                other.acquire(other.request("orders").timeout(Engines.TIMEOUT)).orElseThrow();
 
         assertThat(held.isValid()).as("the first, when the second begins").isFalse();
         assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());

@@ -25,7 +25,7 @@ public final class CredentialsSource {
     private final long waitNanos;
     private final Ticker ticker;
     private final Poller poller;
-    private final TroubleLog log = new TroubleLog("The credentialsProvider", "failed", "works again");
+    private final ProblemLog log = new ProblemLog("The credentialsProvider", "failed", "works again");
     private volatile CountDownLatch nextCall = new CountDownLatch(1);
     private volatile @Nullable Credentials latest;
     private volatile String state = "has not answered yet";

@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.data;
 
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
-import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.connection.ProblemLog;
 import io.camelredlock.jedis.internal.script.AcceptedFingerprints;
 import io.camelredlock.jedis.internal.script.ClusterId;
 import io.camelredlock.jedis.internal.script.Keys;
@@ -38,7 +38,7 @@ public final class PeerSettings {
     private final MaintenanceCalls scripts;
     private final AcceptedFingerprints fingerprints;
     private final boolean mixesTtl;
-    private final TroubleLog log;
+    private final ProblemLog log;
     private final List<String> ours;
     private final List<String> accepted = new ArrayList<>();
     private final boolean isWanted;
@@ -47,7 +47,7 @@ public final class PeerSettings {
     private boolean isBegun;
     private volatile String differences = "";
 
-    public PeerSettings(NodeSettings settings, AcceptedFingerprints fingerprints, TroubleLog log) {
+    public PeerSettings(NodeSettings settings, AcceptedFingerprints fingerprints, ProblemLog log) {
         this.fingerprints = fingerprints;
         this.mixesTtl = settings.engine().mixedTtl();
         this.scripts = new MaintenanceCalls(new Keys(settings));

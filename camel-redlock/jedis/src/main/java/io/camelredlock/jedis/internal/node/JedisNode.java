@@ -10,7 +10,7 @@ import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.LoopThread;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
-import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.connection.ProblemLog;
 import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
@@ -54,7 +54,7 @@ public final class JedisNode implements Node {
         this.callbacks = new Callbacks(name());
         Handshake handshake = new Handshake(settings.jedis(), credentials);
         this.subscriptions = new Subscriptions(name(), handshake, callbacks, settings, queue);
-        TroubleLog log = new TroubleLog("Node " + name(), "gives no vote", "votes again");
+        ProblemLog log = new ProblemLog("Node " + name(), "gives no vote", "votes again");
         ScriptCalls scripts = new ScriptCalls(settings);
         this.peers = new PeerSettings(settings, scripts.fingerprints(), log);
         this.health = new NodeHealth(log, settings);

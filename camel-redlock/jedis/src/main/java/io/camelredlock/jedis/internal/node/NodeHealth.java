@@ -8,7 +8,7 @@ import io.camelredlock.core.Resource.Space;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
-import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.connection.ProblemLog;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class NodeHealth {
 
     private static final long TRIAL_MILLIS = 1_000;
 
-    private final TroubleLog log;
+    private final ProblemLog log;
     private final NodeSettings settings;
     private final SecureRandom random = new SecureRandom();
     private volatile @Nullable String refusal;
@@ -35,7 +35,7 @@ final class NodeHealth {
     private String warningAfterTrial = "";
     private long triedNanos;
 
-    NodeHealth(TroubleLog log, NodeSettings settings) {
+    NodeHealth(ProblemLog log, NodeSettings settings) {
         this.log = log;
         this.settings = settings;
     }

@@ -11,8 +11,8 @@ import io.camelredlock.jedis.internal.connection.Credentials;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
+import io.camelredlock.jedis.internal.connection.ProblemLog;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
-import io.camelredlock.jedis.internal.connection.TroubleLog;
 import io.camelredlock.jedis.internal.script.Keys;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class Subscriptions implements Runnable {
     private final Keys keys;
     private final Ticker ticker;
     private final CallQueue queue;
-    private final TroubleLog problems;
+    private final ProblemLog problems;
     private final Backoff backoff = new Backoff(new SplittableRandom());
     private final Map<String, Resource> wanted = new ConcurrentHashMap<>();
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
@@ -75,7 +75,7 @@ final class Subscriptions implements Runnable {
         this.keys = new Keys(settings);
         this.ticker = settings.ticker();
         this.queue = queue;
-        this.problems = new TroubleLog(
+        this.problems = new ProblemLog(
                 "Node " + name, "sends no release notifications, so waiters poll", "sends release notifications again");
     }
 

@@ -2,7 +2,7 @@
 package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.connection.NodeAddress;
-import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.connection.ProblemLog;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ public final class ClusterWitnesses {
     private final List<CellLocator> cells;
     private final ClusterVotes votes;
     private final Map<NodeAddress, Witness<ClusterView>> witnesses = new LinkedHashMap<>();
-    private final TroubleLog log;
+    private final ProblemLog log;
     private final Set<Cell> closed = new HashSet<>();
     private volatile String advice = "";
 
@@ -35,7 +35,7 @@ public final class ClusterWitnesses {
         this.settings = settings;
         this.cells = Stream.of(Cell.values()).map(CellLocator::new).toList();
         this.votes = new ClusterVotes(uri.addresses(), settings.engine().shortestMaxTtl());
-        this.log = new TroubleLog(uri.toString(), "is short of nodes", "has all its nodes again");
+        this.log = new ProblemLog(uri.toString(), "is short of nodes", "has all its nodes again");
     }
 
     public MasterLocator locator(Cell cell) {

@@ -5,7 +5,7 @@ import io.camelredlock.jedis.internal.connection.Cause;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.Poller;
-import io.camelredlock.jedis.internal.connection.TroubleLog;
+import io.camelredlock.jedis.internal.connection.ProblemLog;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -35,7 +35,7 @@ final class Witness<V> {
     private final Query<V> query;
     private final Listener<V> listener;
     private final Poller poller;
-    private final TroubleLog log;
+    private final ProblemLog log;
     private final boolean isConfigured;
     private volatile @Nullable NodeConnection connection;
     private volatile String failure = "";
@@ -55,7 +55,7 @@ final class Witness<V> {
         this.query = query;
         this.listener = listener;
         this.poller = new Poller(settings.threads(), settings.witnessPeriod(), this::poll);
-        this.log = new TroubleLog("Server " + address, "cannot be asked for the master", "answers again");
+        this.log = new ProblemLog("Server " + address, "cannot be asked for the master", "answers again");
     }
 
     NodeAddress address() {

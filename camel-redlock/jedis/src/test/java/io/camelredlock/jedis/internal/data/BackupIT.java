@@ -63,7 +63,7 @@ final class BackupIT {
     /** Asks for a dump as {@code redis-cli --rdb} does. */
     static void backUp(RedisNode node) throws IOException {
         try (Socket socket = new Socket(node.host(), node.port())) {
-            socket.setSoTimeout((int) Engines.PATIENCE.toMillis());
+            socket.setSoTimeout((int) Engines.TIMEOUT.toMillis());
             socket.getOutputStream().write("SYNC\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().readNBytes(40)).hasSize(40);
         }

@@ -4,8 +4,8 @@ package io.camelredlock.jedis.internal.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package io.camelredlock.jedis.internal.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;

@@ -111,7 +111,7 @@ class TakeoverIT {
 
         assertThatThrownBy(() -> other.tryAcquire("orders")).isInstanceOf(TakeoverPendingException.class);
         Lease next =
-                other.acquire(other.request("orders").timeout(Engines.PATIENCE)).orElseThrow();
+                other.acquire(other.request("orders").timeout(Engines.TIMEOUT)).orElseThrow();
 
         assertThat(held.isValid()).as("the first holder").isFalse();
         assertThat(next.isValid()).as("the next holder").isTrue();
@@ -135,7 +135,7 @@ class TakeoverIT {
             Engines.connected(other);
 
             assertThatThrownBy(() -> other.tryAcquire("orders")).isInstanceOf(TakeoverPendingException.class);
-            assertThat(other.acquire(other.request("orders").timeout(Engines.PATIENCE)))
+            assertThat(other.acquire(other.request("orders").timeout(Engines.TIMEOUT)))
                     .isPresent();
             assertThat(held.isValid()).as("the first holder").isFalse();
         }

@@ -3,11 +3,11 @@ package io.camelredlock.jedis.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
-import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.ServerFault;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Release;
-import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.ServerFault;
 import io.camelredlock.jedis.fixture.Unreachable;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
-import static io.camelredlock.jedis.fixture.Conversation.PATIENCE;
+import static io.camelredlock.jedis.fixture.Conversation.TIMEOUT;
 import static io.camelredlock.jedis.fixture.Conversation.acquire;
 import static io.camelredlock.jedis.fixture.Conversation.inspect;
 import static io.camelredlock.jedis.fixture.Conversation.release;
@@ -57,8 +57,8 @@ class NodeCloseIT extends SingleNodeFixture {
         conversation.close();
         conversation.close();
 
-        await().atMost(PATIENCE).until(() -> !conversation.hasThreads());
-        await().atMost(PATIENCE).until(() -> clients() <= before);
+        await().atMost(TIMEOUT).until(() -> !conversation.hasThreads());
+        await().atMost(TIMEOUT).until(() -> clients() <= before);
         assertThat(conversation.ask(acquire("job", MINE))).isEqualTo(Answer.failed("closed"));
         assertThat(conversation.ask(release("job", MINE))).isEqualTo(Answer.failed("closed"));
         assertThat(conversation.node().condition()).isEqualTo("closed");
@@ -78,7 +78,7 @@ class NodeCloseIT extends SingleNodeFixture {
         conversation.close();
 
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(3));
-        await().atMost(PATIENCE).until(() -> !conversation.hasThreads());
+        await().atMost(TIMEOUT).until(() -> !conversation.hasThreads());
         assertThat(Conversation.await(asked).reason()).startsWith("closed");
     }
 
@@ -90,7 +90,7 @@ class NodeCloseIT extends SingleNodeFixture {
 
         conversation.close();
 
-        await().atMost(PATIENCE).until(() -> !conversation.hasThreads());
+        await().atMost(TIMEOUT).until(() -> !conversation.hasThreads());
         assertThat(Conversation.await(asked).reason()).isEqualTo("closed");
     }
 
@@ -101,7 +101,7 @@ class NodeCloseIT extends SingleNodeFixture {
 
         conversation.close();
 
-        await().atMost(PATIENCE).until(() -> !conversation.hasThreads());
+        await().atMost(TIMEOUT).until(() -> !conversation.hasThreads());
     }
 
     @Test
@@ -136,8 +136,8 @@ class NodeCloseIT extends SingleNodeFixture {
             isOver.set(true);
 
             assertThat(callers)
-                    .allSatisfy(caller ->
-                            assertThat(caller).succeedsWithin(PATIENCE).isEqualTo(true));
+                    .allSatisfy(
+                            caller -> assertThat(caller).succeedsWithin(TIMEOUT).isEqualTo(true));
         }
     }
 

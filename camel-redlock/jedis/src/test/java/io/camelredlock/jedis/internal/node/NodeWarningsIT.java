@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
-import static io.camelredlock.jedis.fixture.Conversation.PATIENCE;
+import static io.camelredlock.jedis.fixture.Conversation.TIMEOUT;
 import static io.camelredlock.jedis.fixture.Conversation.acquire;
 import static io.camelredlock.jedis.fixture.Conversation.release;
 import static io.camelredlock.jedis.fixture.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.jedis.fixture.CapturedLog;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNodes;
@@ -52,7 +52,7 @@ class NodeWarningsIT {
             nodes.get(0).command("CONFIG", "SET", "maxmemory", "100mb");
 
             int checks = conversation.observed().size();
-            await().atMost(PATIENCE).until(() -> conversation.observed().size() >= checks + 2);
+            await().atMost(TIMEOUT).until(() -> conversation.observed().size() >= checks + 2);
 
             assertThat(count(log, "allkeys-lru")).isZero();
             nodes.get(0).command("CONFIG", "SET", "maxmemory-policy", "noeviction");

@@ -3,15 +3,15 @@ package io.camelredlock.jedis.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.jedis.fixture.CapturedLog;
+import io.camelredlock.core.CapturedLog;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class TroubleLogTest {
+class ProblemLogTest {
 
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
-    private final TroubleLog log = new TroubleLog("Node a:1", "gives no vote", "votes again");
+    private final ProblemLog log = new ProblemLog("Node a:1", "gives no vote", "votes again");
 
     @Test
     void logsALastingProblemOnceAndAgainWhenItReturns() {

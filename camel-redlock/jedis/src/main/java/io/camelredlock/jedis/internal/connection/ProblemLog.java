@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs when a problem begins and ends, and repeats a cause at most once a minute. Safe for use by several threads. */
-public final class TroubleLog {
+public final class ProblemLog {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TroubleLog.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ProblemLog.class);
     private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
     private static final int MOST_CAUSES = 32;
 
@@ -25,7 +25,7 @@ public final class TroubleLog {
     private boolean isLogged;
 
     /** The log shows "subject failure: cause" and later "subject recovery". */
-    public TroubleLog(String subject, String failure, String recovery) {
+    public ProblemLog(String subject, String failure, String recovery) {
         this.subject = subject;
         this.failure = failure;
         this.recovery = recovery;
