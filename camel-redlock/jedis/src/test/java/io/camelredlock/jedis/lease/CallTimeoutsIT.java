@@ -59,11 +59,16 @@ final class CallTimeoutsIT {
     }
 
     private Redlock connect(String addresses) {
-        return engines.connect(Engines.at(addresses).connectTimeout(Duration.ofSeconds(30)), options());
+        return connect(addresses, options());
+    }
+
+    private Redlock connect(String addresses, RedlockOptionsBuilder options) {
+        return engines.connect(Engines.at(addresses).connectTimeout(Duration.ofSeconds(30)), options);
     }
 
     private static String three(RedisNodes nodes) {
-        return String.join(",", nodes.stream().limit(3).map(RedisNode::address).toList());
+        return nodes.get(0).address() + "," + nodes.get(1).address() + ","
+                + nodes.get(2).address();
     }
 
     @ParameterizedTest
@@ -262,7 +267,7 @@ final class CallTimeoutsIT {
                         .exceptionally(CallTimeoutsIT::noneIfTooSlow))
                 .toList();
         List<Lease> leases =
-                attempts.stream().flatMap(one -> one.join().stream()).toList();
+                attempts.stream().flatMap(attempt -> attempt.join().stream()).toList();
         assertThat(leases.stream().filter(Lease::isValid).count()).isLessThanOrEqualTo(1);
         leases.forEach(Lease::close);
     }
