@@ -67,7 +67,7 @@ enum Mutant {
             "LeaseCopiesTest#aHealedNodeCountsOnlyAfterALaterRound"),
     GIVER_GOES_ON_HOLDING(
             "HeldLease",
-            "state.end(Losses.HANDED_OVER);\n        if (state.loss() != Losses.HANDED_OVER)",
+            "state.end(Losses.HANDED_OVER);\n        if (!Losses.HANDED_OVER.equals(state.loss()))",
             "if (state.hasEnded())",
             "CLASSIC"),
     ADOPTER_KEEPS_THE_GIVERS_FENCING_TOKEN(
@@ -108,7 +108,7 @@ enum Mutant {
             "InterleavingTest#serialTasksAllRunAndNeverOverlap"),
     HANDED_OVER_THOUGH_RELEASED(
             "HeldLease",
-            "state.loss() != Losses.HANDED_OVER",
+            "!Losses.HANDED_OVER.equals(state.loss())",
             "!state.hasEnded()",
             "InterleavingTest#aGiverDoesNotReleaseAHandedOverLease"),
     NODES_THAT_DID_NOT_COUNT_FOR_THE_GIVER_COUNT(
