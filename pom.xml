@@ -51,6 +51,8 @@
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The JVMs that share the integration tests of a module. -->
     <it.forks>1</it.forks>
+    <!-- In a short run, the optimizing compiler only takes a core from the tests. -->
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
     <!-- -Dslow adds the tests with this tag. -->
     <excludedGroups>slow</excludedGroups>
     <!-- The tests provoke thousands of warnings. Their output goes to the reports under target. -->
@@ -478,6 +480,18 @@
       </activation>
       <properties>
         <excludedGroups />
+      </properties>
+    </profile>
+    <!-- A long simulation needs the optimizing compiler. It makes much garbage and no old objects, which suits this collector. -->
+    <profile>
+      <id>long-simulation</id>
+      <activation>
+        <property>
+          <name>simulation.schedules</name>
+        </property>
+      </activation>
+      <properties>
+        <argLine>-XX:+UseParallelGC</argLine>
       </properties>
     </profile>
     <!-- Runs an example: builds its dependencies and skips the tests. -->

@@ -23,8 +23,6 @@
     <compatibility.skip>true</compatibility.skip>
     <!-- The slow tests run too. -->
     <excludedGroups />
-    <!-- The optimizing compiler would take a core from tests that run side by side. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
   </properties>

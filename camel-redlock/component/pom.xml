@@ -13,11 +13,6 @@
   <name>camel-redlock</name>
   <description>Apache Camel cluster service and component for Redlock</description>
 
-  <properties>
-    <!-- The optimizing compiler would take a core from tests that run side by side. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.camelredlock</groupId>

@@ -34,14 +34,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The simulation makes much garbage and no old objects: a sixth less time than with G1. -->
-          <argLine>-XX:+UseParallelGC</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -64,4 +56,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The slow tests of this module compute for long enough to repay the optimizing compiler. -->
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>slow</name>
+        </property>
+      </activation>
+      <properties>
+        <argLine>-XX:+UseParallelGC</argLine>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -8,6 +8,7 @@ import io.camelredlock.interleaving.Interleavings;
 import io.camelredlock.interleaving.SteppingClasses;
 import java.lang.reflect.Method;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  * Runs races on one lease in every order with at most two forced thread switches, or {@code -Dinterleavings=N}. A failure
  * names the order.
  */
+@Tag("slow")
 class InterleavingTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(InterleavingTest.class);

@@ -7,6 +7,7 @@ import io.camelredlock.core.simulation.MutedLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * number of grants in each case.
  */
 @ExtendWith(MutedLog.class)
+@Tag("slow")
 class FencingOrderTest {
 
     private static final int ACQUISITIONS = Integer.getInteger("fencing.acquisitions", 10_000);

@@ -9,6 +9,7 @@ import io.camelredlock.core.simulation.scenario.RollingChange.Phase;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The nodes of a running deployment are changed (S-N3). {@code -Drolling.schedules=N} for more schedules of each change. */
 @ExtendWith(MutedLog.class)
+@Tag("slow")
 class RollingChangeTest {
 
     private static final int SCHEDULES = Integer.getInteger("rolling.schedules", 300);
