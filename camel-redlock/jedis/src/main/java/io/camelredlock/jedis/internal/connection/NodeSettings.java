@@ -48,6 +48,10 @@ public record NodeSettings(
         return new NodeSettings(jedis, engine, threads, ticker, scheme, tag);
     }
 
+    public boolean isOnlyNode() {
+        return jedis.nodes().size() == 1 && cellTag.isEmpty();
+    }
+
     /** Whether replies must show that the server kept its data and a steady clock. */
     public boolean wantsEvidence() {
         return engine.takeover() != Takeover.CLASSIC;

@@ -40,9 +40,13 @@ final class BatchSize {
         return Math.min(LARGEST, 8 * size);
     }
 
-    /** How many writes may await their replies. With two, the server runs one while the client prepares the next. */
-    int mostInFlight() {
-        return quickestNanos == Long.MAX_VALUE ? 2 : (int) Math.min(MOST_IN_FLIGHT, 2 + quickestNanos / WRITE_NANOS);
+    /**
+     * How many writes may await their replies. On a fast link, a second write lets the server work while the client prepares the next,
+     * but halves the batches. That pays only for a single node: with several, the other nodes keep the client busy.
+     */
+    int mostInFlight(boolean isOnlyNode) {
+        long forTheLink = quickestNanos == Long.MAX_VALUE ? 0 : quickestNanos / WRITE_NANOS;
+        return (int) Math.min(MOST_IN_FLIGHT, (isOnlyNode ? 2 : 1) + forTheLink);
     }
 
     /** Records a finished batch. */

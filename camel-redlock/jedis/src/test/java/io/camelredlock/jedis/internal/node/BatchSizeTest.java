@@ -57,4 +57,14 @@ class BatchSizeTest {
 
         assertThat(size.get()).isEqualTo(16);
     }
+
+    @Test
+    void keepsSeveralWritesInFlightOnASlowLinkOrForASingleNode() {
+        size.answered(1, Duration.ofMillis(10).toNanos());
+        assertThat(size.mostInFlight(false)).isGreaterThan(32);
+
+        size.answered(1, 100_000);
+        assertThat(size.mostInFlight(false)).isEqualTo(1);
+        assertThat(size.mostInFlight(true)).isEqualTo(2);
+    }
 }
