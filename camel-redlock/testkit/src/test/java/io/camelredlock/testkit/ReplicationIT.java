@@ -40,7 +40,10 @@ final class ReplicationIT {
 
     @Test
     void sentinelsWithPasswordsReplaceKilledAndFrozenMasters() {
-        try (RedisNodes nodes = quick().sentinel()
+        // A new master that stalls while its replica catches up must not cause a second fail-over.
+        try (RedisNodes nodes = RedisNodes.builder()
+                .failureTimeout(Duration.ofSeconds(3))
+                .sentinel()
                 .nodes(2)
                 .password("data")
                 .sentinelPassword("other")

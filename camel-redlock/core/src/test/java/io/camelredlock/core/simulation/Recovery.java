@@ -26,13 +26,13 @@ final class Recovery {
 
     private final SimulatedClient.World world;
     private final List<SimulatedClient> clients;
-    private final long patienceNanos;
+    private final long longestNanos;
 
     /** {@code clients} are the live processes. */
-    Recovery(SimulatedClient.World world, List<SimulatedClient> clients, Duration patience) {
+    Recovery(SimulatedClient.World world, List<SimulatedClient> clients, Duration longest) {
         this.world = world;
         this.clients = List.copyOf(clients);
-        this.patienceNanos = patience.toNanos();
+        this.longestNanos = longest.toNanos();
     }
 
     /** A delayed message or a paused process can be 3 ttl late, and its keys last for {@code maxTtl}. A takeover wait may follow. */
@@ -83,20 +83,32 @@ final class Recovery {
 
     /** Returns the violations of liveness. */
     List<String> run() {
+        if (world.extras().contains(Extra.EVICTIONS)) {
+            world.servers().forEach(this::evictOrphan);
+        }
         clients.forEach(client -> client.clock().receive(client.work()::wantOnceMore));
         List<String> missing = missing();
         long since = world.time().nanos();
-        while (!missing.isEmpty() && world.time().nanos() - since <= patienceNanos) {
+        while (!missing.isEmpty() && world.time().nanos() - since <= longestNanos) {
             world.time().pass(STEP);
             List<String> now = missing();
             since = now.size() < missing.size() ? world.time().nanos() : since;
             missing = now;
         }
         if (!missing.isEmpty()) {
-            missing.add(0, "somebody waits for longer than " + Duration.ofNanos(patienceNanos) + kept());
+            missing.add(0, "somebody waits for longer than " + Duration.ofNanos(longestNanos) + kept());
         }
         missing.addAll(world.answers().overdue());
         return missing;
+    }
+
+    /** A key whose hash was evicted looks like another library's, so no script cuts it after the clock was set back (S-T4). */
+    private void evictOrphan(ModelServer server) {
+        Resource lock = world.lock();
+        if (server.lastHolder(lock).isEmpty()
+                && server.timeLeft(lock).orElse(Duration.ZERO).toNanos() > longestNanos) {
+            server.evict(lock, ModelServer.KEY_AND_HASH);
+        }
     }
 
     /** Describes the keys on the nodes, for the failure message. */

@@ -140,14 +140,15 @@ public final class Referee {
             return;
         }
         figures.count(Figures.Figure.TERMS);
-        term.tokens.forEach(this::judge);
+        term.tokens.forEach((resource, token) -> judge(resource, token, isExcused(term)));
         terms.add(term);
         look();
     }
 
-    private void judge(Resource resource, long token) {
+    /** In classic, the reply to a grant that an operator has removed may arrive after the next holder has begun. */
+    private void judge(Resource resource, long token, boolean mayBeLate) {
         long before = highest.getOrDefault(resource, 0L);
-        if (judgesTokens && token <= before) {
+        if (judgesTokens && !mayBeLate && token <= before) {
             report("token " + token + " after " + before);
         }
         highest.put(resource, Math.max(before, token));
