@@ -318,6 +318,14 @@
             <artifactId>jackson-annotations</artifactId>
             <version>2.21</version>
           </dependency>
+          <!-- The same for Netty. Artemis brings an older one, too old for Lettuce. -->
+          <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-bom</artifactId>
+            <version>4.2.20.Final</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
         </dependencies>
       </dependencyManagement>
       <dependencies>
