@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /** The meters of one engine that need no Micrometer, which may be absent. Thread-safe. */
 public class Meters implements Metrics {
@@ -35,6 +37,12 @@ public class Meters implements Metrics {
 
     /** Registers the meters of a namespace. */
     public void watch(String namespace, BooleanSupplier leads, IntSupplier transitions) {}
+
+    /** Registers the gauge of how many namespaces this member should lead. */
+    public void watchShare(IntSupplier share) {}
+
+    /** Registers a counter of ticks, duplicates, unwritten marks or moves. */
+    void watch(Counters.Event event, String name, LongSupplier count) {}
 
     /** Removes all meters from the registry. */
     void close() {}

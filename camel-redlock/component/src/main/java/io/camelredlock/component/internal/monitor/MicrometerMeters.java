@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
@@ -47,6 +48,8 @@ final class MicrometerMeters extends Meters {
     private static final String WAITS = "Time that new holders waited for a previous holder to expire";
     private static final String REMAINING = "Time that every new holder has to wait now";
     private static final String PENDING = "Callers that gave up, because a takeover wait exceeded their timeout";
+    private static final String TICKS = "Ticks that this member ran, that failed here, or that it dropped";
+    private static final String MOVES = "How often this member gave up the namespace to even out the load";
 
     private final MeterRegistry registry;
     private final Tags tags;
@@ -135,6 +138,24 @@ final class MicrometerMeters extends Meters {
         Tags ofView = tags.and("namespace", namespace);
         gauge("leader", "1 if this member leads the namespace", ofView, () -> leads.getAsBoolean() ? 1 : 0);
         counter("transitions", "How often this member gained or lost the namespace", ofView, transitions::getAsInt);
+    }
+
+    @Override
+    public void watchShare(IntSupplier share) {
+        gauge("balance.share", "Namespaces that this member should lead", tags, share::getAsInt);
+    }
+
+    @Override
+    void watch(Counters.Event event, String name, LongSupplier count) {
+        Tags named = tags.and("name", name);
+        switch (event) {
+            case TICK_RAN -> counter("ticks", TICKS, named.and("result", "ran"), count);
+            case TICK_FAILED -> counter("ticks", TICKS, named.and("result", "failed"), count);
+            case TICK_DROPPED -> counter("ticks", TICKS, named.and("result", "dropped"), count);
+            case DUPLICATE -> counter("once.duplicates", "Keys refused because their work was done", named, count);
+            case MARK_UNWRITTEN -> counter("once.unwritten", "Finished work whose mark was not written", named, count);
+            case MOVE -> counter("balance.moves", MOVES, tags.and("namespace", name), count);
+        }
     }
 
     @Override

@@ -5,16 +5,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * A snapshot of a cluster service.
  *
  * @param service the label of the service
  * @param members the ids of all members of the cluster
+ * @param shares how many namespaces each member should lead, by its id; empty unless the service balances
  */
 public record ServiceReport(
-        String service, EngineState engine, boolean leaving, Set<String> members, List<NamespaceReport> namespaces)
+        String service,
+        EngineState engine,
+        boolean leaving,
+        Set<String> members,
+        List<NamespaceReport> namespaces,
+        Map<String, Integer> shares)
         implements EngineReport {
+
+    /** A report of a service that does not balance. */
+    public ServiceReport(
+            String service,
+            EngineState engine,
+            boolean leaving,
+            Set<String> members,
+            List<NamespaceReport> namespaces) {
+        this(service, engine, leaving, members, namespaces, Map.of());
+    }
+
+    public ServiceReport withShares(Map<String, Integer> byMember) {
+        return new ServiceReport(service, engine, leaving, members, namespaces, new TreeMap<>(byMember));
+    }
 
     @Override
     public Map<String, Object> asMap() {
@@ -23,6 +44,9 @@ public record ServiceReport(
         map.putAll(engine.asMap());
         map.put("leaving", leaving);
         map.put("members", List.copyOf(members));
+        if (!shares.isEmpty()) {
+            map.put("shares", shares);
+        }
         map.put("namespaces", namespaces.stream().map(NamespaceReport::asMap).toList());
         return map;
     }
@@ -31,8 +55,13 @@ public record ServiceReport(
     public String toString() {
         StringBuilder text = new StringBuilder("Cluster service ").append(service);
         text.append(", ").append(engine.describe(leaving ? ", leaving" : ""));
-        members.forEach(each -> text.append("  member ").append(each).append('\n'));
+        members.forEach(each ->
+                text.append("  member ").append(each).append(shareOf(each)).append('\n'));
         namespaces.forEach(namespace -> text.append("  ").append(namespace).append('\n'));
         return text.toString();
+    }
+
+    private String shareOf(String member) {
+        return shares.containsKey(member) ? ", share " + shares.get(member) : "";
     }
 }
