@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import io.camelredlock.core.Lease;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.apache.camel.CamelContext;
+import org.apache.camel.ExtendedCamelContext;
+
+/** Finds the route that took a lock. Only components know routes, and several may share one engine. Thread-safe. */
+public final class LockRoutes {
+
+    private final Map<Object, Function<Lease, Optional<String>>> components = new ConcurrentHashMap<>();
+
+    private LockRoutes() {}
+
+    public static synchronized LockRoutes of(CamelContext context) {
+        ExtendedCamelContext extension = context.getCamelContextExtension();
+        LockRoutes routes = extension.getContextPlugin(LockRoutes.class);
+        if (routes == null) {
+            routes = new LockRoutes();
+            extension.addContextPlugin(LockRoutes.class, routes);
+        }
+        return routes;
+    }
+
+    /** Replaces what the component has added before. */
+    public void add(Object component, Function<Lease, Optional<String>> routeOf) {
+        components.put(component, routeOf);
+    }
+
+    /** Empty if Java code took the lock. */
+    Optional<String> routeOf(Lease lease) {
+        return components.values().stream()
+                .flatMap(routeOf -> routeOf.apply(lease).stream())
+                .findAny();
+    }
+}
