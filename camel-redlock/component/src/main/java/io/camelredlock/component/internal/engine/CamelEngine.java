@@ -37,6 +37,7 @@ public final class CamelEngine {
 
     private final ExecutorServiceManager threads;
     private final List<ExecutorService> pools = new ArrayList<>();
+    private final Counters counters = new Counters();
     private final Executor listeners;
     private final Executor events;
     private final Executor routes;
@@ -83,6 +84,10 @@ public final class CamelEngine {
 
     public String memberId() {
         return redlock.options().memberId();
+    }
+
+    public Counters counters() {
+        return counters;
     }
 
     public Executor listeners() {
