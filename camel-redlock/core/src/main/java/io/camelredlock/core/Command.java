@@ -13,7 +13,8 @@ import java.util.List;
  *     Answer.Present#grant} of each grant to remove, or none to remove any
  * @param ttlMillis how long the node keeps the keys; for a release, how long they could still live
  * @param fences one number per resource: the proposal for {@link Verb#ACQUIRE}, {@link Verb#ADOPT} and {@link
- *     Verb#MINT}, the minimum for {@link Verb#EXTEND} and {@link Verb#HEAL}; otherwise empty
+ *     Verb#MINT}, the minimum for {@link Verb#EXTEND} and {@link Verb#HEAL}. For {@link Verb#MARK}, see
+ *     {@link MarkAction}. Otherwise empty
  * @param member the sender's member id, which others see as the holder
  */
 public record Command(

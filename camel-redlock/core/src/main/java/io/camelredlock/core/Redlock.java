@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-import io.camelredlock.core.internal.acquire.AcquireLoop;
+import io.camelredlock.core.internal.acquire.Acquisitions;
 import io.camelredlock.core.internal.acquire.ForceReleaseRound;
 import io.camelredlock.core.internal.acquire.InspectRound;
 import io.camelredlock.core.internal.acquire.LockRegistry;
 import io.camelredlock.core.internal.acquire.ThreadHolds;
 import io.camelredlock.core.internal.acquire.ThreadLock;
-import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.election.ElectionEvents;
 import io.camelredlock.core.internal.lease.Handover;
@@ -15,6 +14,8 @@ import io.camelredlock.core.internal.lease.LeaseSignal;
 import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.lease.Losses;
 import io.camelredlock.core.internal.listener.UserCallbacks;
+import io.camelredlock.core.internal.mark.MarkRounds;
+import io.camelredlock.core.internal.mark.Retries;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.time.Timers;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -46,8 +48,10 @@ public final class Redlock implements AutoCloseable {
     private final NodeGroup group;
     private final Leases leases;
     private final LockRegistry registry;
+    private final Acquisitions acquisitions;
     private final Membership membership;
     private final ThreadHolds threadHolds;
+    private final Retries retries;
     private final Shutdown shutdown;
 
     /** Creates an engine on at least one node. The engine starts the nodes now and closes them when it closes. */
@@ -65,9 +69,11 @@ public final class Redlock implements AutoCloseable {
         group = new NodeGroup(nodes, options(), trust, timers, environment);
         leases = new Leases(group, callbacks);
         registry = new LockRegistry(group, leases);
+        acquisitions = new Acquisitions(registry, callbacks, options.nodeTimeout());
         threadHolds = new ThreadHolds(timers, options.extendPeriod());
         membership = new Membership(group, callbacks, registry.notifications());
-        shutdown = new Shutdown(() -> CompletableFuture.allOf(membership.close(), registry.close()));
+        retries = new Retries(timers, options);
+        shutdown = new Shutdown(() -> CompletableFuture.allOf(membership.close(), registry.close(), retries.close()));
         group.all().forEach(node -> node.start(registry.notifications()));
     }
 
@@ -89,11 +95,7 @@ public final class Redlock implements AutoCloseable {
      * @throws TakeoverPendingException if a previous holder may still be active
      */
     public Optional<Lease> tryAcquire(String... resources) {
-        return tryOnce(request(resources).timeout(Duration.ZERO));
-    }
-
-    Optional<Lease> tryOnce(LeaseRequest request) {
-        return Waiting.on(registry.acquire(request).result()).map(lease -> lease);
+        return acquisitions.uninterruptibly(request(resources).timeout(Duration.ZERO));
     }
 
     /**
@@ -105,16 +107,7 @@ public final class Redlock implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted; no key is left behind
      */
     public Optional<Lease> acquire(LeaseRequest request) throws InterruptedException {
-        AcquireLoop acquisition = registry.acquire(request);
-        try {
-            return Waiting.interruptiblyOn(acquisition.result()).map(lease -> lease);
-        } catch (InterruptedException interrupted) {
-            acquisition.abort();
-            // An attempt under way may still take the keys, and would turn away whoever tries next. It has at most four
-            // rounds.
-            Waiting.atMost(options.nodeTimeout().multipliedBy(4), acquisition.idle());
-            throw interrupted;
-        }
+        return acquisitions.interruptibly(request);
     }
 
     /** Asynchronous {@link #acquire}. Cancelling the future ends the attempts, and the engine then removes their keys. */
@@ -124,16 +117,18 @@ public final class Redlock implements AutoCloseable {
 
     /** Like {@link #acquireAsync(LeaseRequest)}, but completes the future on the given executor. */
     public CompletableFuture<Optional<Lease>> acquireAsync(LeaseRequest request, Executor on) {
-        AcquireLoop acquisition = registry.acquire(request);
-        CompletableFuture<Optional<Lease>> result = acquisition.result().thenApply(lease -> lease.map(held -> held));
-        CompletableFuture<Optional<Lease>> delivered =
-                callbacks.deliver(result, on, lease -> lease.ifPresent(Lease::releaseAsync));
-        Guard.whenDone(delivered, (lease, failure) -> {
-            if (!result.isDone()) { // cancelled, or timed out by its owner
-                acquisition.abort();
-            }
-        });
-        return delivered;
+        return acquireAsync(request, on, holder -> {});
+    }
+
+    /**
+     * Like {@link #acquireAsync(LeaseRequest, Executor)}, and tells why the result is empty.
+     *
+     * @param refusedBy gets the holder's member id, if the nodes name one, before the future completes without a lease.
+     *     It runs on a thread of the engine and must not block
+     */
+    public CompletableFuture<Optional<Lease>> acquireAsync(
+            LeaseRequest request, Executor on, Consumer<String> refusedBy) {
+        return acquisitions.async(request, on, refusedBy);
     }
 
     /** Adopts a lease with its original ttl and no automatic extension; see {@link #adopt(String, UnaryOperator)}. */
@@ -190,7 +185,7 @@ public final class Redlock implements AutoCloseable {
      * holds. If a thread ends without {@code unlock}, the engine logs a warning and lets the lock expire.
      */
     public Lock lock(String resource) {
-        return new ThreadLock(this, this::tryOnce, resource, threadHolds);
+        return new ThreadLock(this, acquisitions::uninterruptibly, resource, threadHolds);
     }
 
     /** Creates an election for the namespace. Call {@link LeaderElection#start} to compete. */
@@ -204,6 +199,15 @@ public final class Redlock implements AutoCloseable {
     /** Returns the list of the cluster's members, which this engine can join and watch. */
     public Membership membership() {
         return membership;
+    }
+
+    /**
+     * Returns the marks of one kind of work, which the nodes keep for the retention after the last write or renewal.
+     *
+     * @throws IllegalArgumentException if the name is blank, longer than 200 characters, or contains a colon or brace
+     */
+    public Marks marks(String name, Duration retention) {
+        return new Marks(new MarkRounds(group, retention), retries, callbacks, name, Duration.ZERO);
     }
 
     /** Returns the number of held leases, including those of leaders. */

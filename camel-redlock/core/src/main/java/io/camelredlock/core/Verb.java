@@ -36,13 +36,15 @@ public enum Verb {
      * Registers the member for the ttl, or removes it if the ttl is 0. With a blank member it only reads: OK with the
      * members.
      */
-    STAND;
+    STAND,
+    /** Does a {@link MarkAction} with the only resource. Only {@link Marks} sends it. */
+    MARK;
 
     /** Returns whether the verb deletes our keys, and so must reach the node even after a reconnect. */
     public boolean isRelease() {
         return switch (this) {
             case RELEASE, UNDO -> true;
-            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, INSPECT, VERIFY, FORCE, STAND -> false;
+            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, INSPECT, VERIFY, FORCE, STAND, MARK -> false;
         };
     }
 }

@@ -21,7 +21,17 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
             "io.camelredlock.core",
-            List.of("concurrent", "time", "config", "listener", "takeover", "round", "lease", "acquire", "election"));
+            List.of(
+                    "concurrent",
+                    "time",
+                    "config",
+                    "listener",
+                    "takeover",
+                    "round",
+                    "mark",
+                    "lease",
+                    "acquire",
+                    "election"));
 
     @ArchTest
     static final ArchRule CORE_NEEDS_ONLY_THE_JDK_AND_A_LOGGER = classes()

@@ -26,8 +26,9 @@ final class RandomSteps {
     /** Longer than any lease. */
     private static final long CLOCK_STEP_MILLIS = 120_000;
 
-    private static final Verb[] VERBS =
-            Stream.of(Verb.values()).filter(verb -> verb != Verb.STAND).toArray(Verb[]::new);
+    private static final Verb[] VERBS = Stream.of(Verb.values())
+            .filter(verb -> verb != Verb.STAND && verb != Verb.MARK)
+            .toArray(Verb[]::new);
 
     private final ModelAndRedis both;
     private final Random random;

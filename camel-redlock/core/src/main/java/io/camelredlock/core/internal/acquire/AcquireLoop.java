@@ -61,6 +61,11 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
         return result;
     }
 
+    /** After the loop has given up, the member that the last attempt found holding a resource. */
+    Optional<String> holder() {
+        return Optional.ofNullable(last).map(AttemptResult::holder).filter(member -> !member.isEmpty());
+    }
+
     void start() {
         serial.run(this::attempt);
     }
@@ -122,7 +127,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
     public void taken(int node, Answer.Present grant) {
         // A follower still makes its attempt, because the votes tell it who leads.
         // With several resources, the releases of one would be confused with the grants of another.
-        if (request.resources().size() == 1 && request.resources().get(0).space() == Resource.Space.LOCK) {
+        if (request.resources().size() == 1 && request.resources().get(0).space() != Resource.Space.LEADERSHIP) {
             serial.run(() -> {
                 long pause = plan.afterTaken(node, grant);
                 if (pause != RetryPlan.UNCHANGED) {

@@ -33,7 +33,7 @@ public record Handover(List<Held> resources, long ttlMillis, List<Share> nodes) 
     /** Names the version of the format. */
     /** A hand-over string stores the index in this list, so only append to it. */
     private static final List<Resource.Space> SPACES =
-            List.of(Resource.Space.LOCK, Resource.Space.LEADERSHIP, Resource.Space.MEMBERS);
+            List.of(Resource.Space.LOCK, Resource.Space.LEADERSHIP, Resource.Space.MEMBERS, Resource.Space.ONCE);
 
     private static final String PREFIX = "redlock1.";
 

@@ -66,6 +66,7 @@ public final class Scripts {
             case VERIFY -> new VerifyScript();
             case FORCE -> new ForceScript();
             case STAND -> new StandScript();
+            case MARK -> new MarkScript();
         };
     }
 

@@ -24,6 +24,9 @@ abstract class VerbScript {
     /** The meta hash of a lock outlives its last grant by seven days (S-F5). The eighth lets scripts renew it rarely. */
     private static final long KEEP_MILLIS = Duration.ofDays(8).toMillis();
 
+    /** Most keys of work are used once, so their hashes stay for only one hour, and a second for the same reason (S-W6). */
+    private static final long ONCE_KEEP_MILLIS = Duration.ofHours(2).toMillis();
+
     private final Reads reads;
     private final String file;
 
@@ -77,8 +80,16 @@ abstract class VerbScript {
     /** Appends how long the meta hash of each resource outlives its grant. That of a leadership never expires. */
     static List<Object> withKeepMillis(Command command, Object... first) {
         List<Object> arguments = new ArrayList<>(List.of(first));
-        command.resources().forEach(resource -> arguments.add(resource.space() == Space.LOCK ? KEEP_MILLIS : 0));
+        command.resources().forEach(resource -> arguments.add(keepMillis(resource.space())));
         return arguments;
+    }
+
+    private static long keepMillis(Space space) {
+        return switch (space) {
+            case LOCK -> KEEP_MILLIS;
+            case ONCE -> ONCE_KEEP_MILLIS;
+            case LEADERSHIP, MEMBERS, MARK -> 0;
+        };
     }
 
     static int flag(boolean isSet) {

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+/**
+ * What a command with {@link Verb#MARK} does (S-W). Only an implementation of {@link Node} needs this. Each action
+ * answers OK with the number that the mark had before, or without a number if there was no mark.
+ */
+public enum MarkAction {
+    /** Renews the mark if less than half of the ttl is left. */
+    READ,
+    /** Raises the mark to at least the number, and keeps it for at least the ttl. */
+    WRITE,
+    /** Like {@link #WRITE}, but does nothing within the longest ttl of a lease after {@link #FORGET} or {@link #CLEAR}. */
+    COPY,
+    /** Deletes the mark. */
+    FORGET,
+    /** Makes all marks of one name invalid. The resource has that name alone, without a colon and a key. */
+    CLEAR;
+
+    /** Returns the action of a command, whose {@link Command#fences} are the action's ordinal and the number. */
+    public static MarkAction of(Command command) {
+        return values()[command.fences().get(0).intValue()];
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+import io.camelredlock.core.internal.concurrent.Waiting;
+import io.camelredlock.core.internal.config.OptionRules;
+import io.camelredlock.core.internal.listener.UserCallbacks;
+import io.camelredlock.core.internal.mark.MarkNames;
+import io.camelredlock.core.internal.mark.MarkRounds;
+import io.camelredlock.core.internal.mark.Retries;
+import io.camelredlock.core.internal.time.Validity;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Records on the nodes which work is finished (S-W). A mark belongs to a key and holds a number that only rises. Every
+ * read finds a written mark for as long as a majority of the nodes keeps it.
+ *
+ * <p>To do work once, acquire {@link #request}, then {@link #read}, work, {@link #write} and release, in this order.
+ * A key may be any text of any length. {@link Redlock#marks} creates an instance, which holds no state. Thread-safe.
+ */
+public final class Marks {
+
+    private final MarkRounds rounds;
+    private final Retries retries;
+    private final UserCallbacks callbacks;
+    private final MarkNames names;
+    private final Duration timeout;
+
+    Marks(MarkRounds rounds, Retries retries, UserCallbacks callbacks, String name, Duration timeout) {
+        OptionRules.atLeast("timeout", timeout, Duration.ZERO);
+        this.rounds = rounds;
+        this.retries = retries;
+        this.callbacks = callbacks;
+        this.names = new MarkNames(name);
+        this.timeout = Validity.finite(timeout);
+    }
+
+    /** Returns a copy whose reads and writes keep trying for this long while too few nodes answer. The default is one attempt. */
+    public Marks timeout(Duration value) {
+        return new Marks(rounds, retries, callbacks, names.name(), value);
+    }
+
+    /** Creates a request for the lease that guards the work on a key, with the defaults of {@link Redlock#request}. */
+    public LeaseRequest request(String key) {
+        return LeaseRequest.of(rounds.nodes().options(), List.of(names.work(key)));
+    }
+
+    /**
+     * Reads a mark from a quorum of nodes. A node renews the mark if less than half of the retention is left, and the
+     * engine copies it to the nodes that lack it. Reading works on a node that is out of memory.
+     *
+     * @return the highest number that the quorum has, or empty if the key has no mark
+     * @throws QuorumUnreachableException if too few nodes answered
+     */
+    public OptionalLong read(String key) {
+        return Waiting.on(reading(key));
+    }
+
+    /** Asynchronous {@link #read}. The stage fails with the same exception. */
+    public CompletionStage<OptionalLong> readAsync(String key) {
+        return callbacks.deliver(reading(key));
+    }
+
+    private CompletableFuture<OptionalLong> reading(String key) {
+        Resource mark = names.mark(key);
+        return retries.within(timeout, () -> rounds.read(mark));
+    }
+
+    /**
+     * Writes a mark to all nodes, and returns when a quorum has it. It needs no lease, and you may repeat it.
+     *
+     * @param number any number that is not negative; a node that has a higher one keeps that
+     * @throws QuorumUnreachableException if too few nodes confirmed; a later read may still find the mark
+     */
+    public void write(String key, long number) {
+        Waiting.on(writing(key, number));
+    }
+
+    /** Asynchronous {@link #write}. The stage fails with the same exception. */
+    public CompletionStage<Void> writeAsync(String key, long number) {
+        return callbacks.deliver(writing(key, number));
+    }
+
+    private CompletableFuture<Void> writing(String key, long number) {
+        if (number < 0) {
+            throw new IllegalArgumentException("number must not be negative, but is " + number);
+        }
+        Resource mark = names.mark(key);
+        return retries.within(timeout, () -> rounds.write(mark, number));
+    }
+
+    /**
+     * Deletes the mark of one key, so that its work can run again.
+     *
+     * @return whether any node had the mark
+     * @throws QuorumUnreachableException unless every node confirmed, because reads would restore the mark from the others
+     */
+    public boolean forget(String key) {
+        return Waiting.on(rounds.forget(names.mark(key)));
+    }
+
+    /**
+     * Makes all marks of this name invalid. They take up memory until their retention is over.
+     *
+     * @throws QuorumUnreachableException unless every node confirmed, and always behind a proxy
+     */
+    public void clear() {
+        Waiting.on(rounds.clear(names.all()));
+    }
+}

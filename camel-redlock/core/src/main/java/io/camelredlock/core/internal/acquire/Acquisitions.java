@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.acquire;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.internal.concurrent.Guard;
+import io.camelredlock.core.internal.concurrent.Waiting;
+import io.camelredlock.core.internal.listener.UserCallbacks;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Hands the result of an acquisition to its caller, and ends the acquisition if the caller leaves. Thread-safe. */
+public record Acquisitions(LockRegistry registry, UserCallbacks callbacks, Duration nodeTimeout) {
+
+    /** For a request that does not wait. */
+    public Optional<Lease> uninterruptibly(LeaseRequest request) {
+        return Waiting.on(registry.acquire(request).result()).map(lease -> lease);
+    }
+
+    public Optional<Lease> interruptibly(LeaseRequest request) throws InterruptedException {
+        AcquireLoop acquisition = registry.acquire(request);
+        try {
+            return Waiting.interruptiblyOn(acquisition.result()).map(lease -> lease);
+        } catch (InterruptedException interrupted) {
+            acquisition.abort();
+            // An attempt under way may still take the keys, and would turn away whoever tries next. It has at most four
+            // rounds.
+            Waiting.atMost(nodeTimeout.multipliedBy(4), acquisition.idle());
+            throw interrupted;
+        }
+    }
+
+    public CompletableFuture<Optional<Lease>> async(LeaseRequest request, Executor on, Consumer<String> refusedBy) {
+        AcquireLoop acquisition = registry.acquire(request);
+        CompletableFuture<Optional<Lease>> result = acquisition.result().thenApply(lease -> {
+            if (lease.isEmpty()) {
+                acquisition.holder().ifPresent(refusedBy);
+            }
+            return lease.map(held -> held);
+        });
+        CompletableFuture<Optional<Lease>> delivered =
+                callbacks.deliver(result, on, lease -> lease.ifPresent(Lease::releaseAsync));
+        Guard.whenDone(delivered, (lease, failure) -> {
+            if (!result.isDone()) { // cancelled, or timed out by its owner
+                acquisition.abort();
+            }
+        });
+        return delivered;
+    }
+}

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.config;
+
+/** Escapes the names that users choose, so that none can forge a log line or control a terminal. Stateless. */
+public final class Printable {
+
+    private Printable() {}
+
+    /** Replaces control characters, line separators and invisible formatting by their Java escapes. */
+    public static String of(String text) {
+        StringBuilder shown = new StringBuilder(text.length());
+        for (char c : text.toCharArray()) {
+            switch (Character.getType(c)) {
+                case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
+                    shown.append(String.format("\\u%04x", (int) c));
+                default -> shown.append(c);
+            }
+        }
+        return shown.toString();
+    }
+}

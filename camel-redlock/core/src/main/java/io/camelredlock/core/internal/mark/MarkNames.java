@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.mark;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.internal.config.Digests;
+import io.camelredlock.core.internal.config.Printable;
+import java.nio.ByteBuffer;
+
+/** Turns the keys of one name into resources, so that no two keys share one (S-W1). Immutable. */
+public record MarkNames(String name) {
+
+    private static final int LONGEST_NAME = 200;
+    private static final String HASHED = "#";
+
+    public MarkNames {
+        if (name.isBlank() || name.length() > LONGEST_NAME || name.chars().anyMatch(c -> ":{}".indexOf(c) >= 0)) {
+            throw new IllegalArgumentException("name must have 1 to " + LONGEST_NAME
+                    + " characters and contain no colon or brace, but is '" + Printable.of(name) + "'");
+        }
+    }
+
+    /** The lease that guards the work on a key. */
+    public Resource work(String key) {
+        return new Resource(Resource.Space.ONCE, qualified(key));
+    }
+
+    public Resource mark(String key) {
+        return new Resource(Resource.Space.MARK, qualified(key));
+    }
+
+    /** Stands for all marks of the name. */
+    public Resource all() {
+        return new Resource(Resource.Space.MARK, name);
+    }
+
+    /** A closing brace could form a hash tag, and UTF-8 turns every unpaired surrogate into the same question mark. */
+    private String qualified(String key) {
+        String plain = name + ":" + key;
+        byte[] bytes = plain.getBytes(UTF_8);
+        if (bytes.length <= Resource.MAX_BYTES
+                && !key.startsWith(HASHED)
+                && key.indexOf('}') < 0
+                && plain.equals(new String(bytes, UTF_8))) {
+            return plain;
+        }
+        ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * key.length());
+        chars.asCharBuffer().put(key);
+        return name + ":" + HASHED + Digests.hex("SHA-256", chars.array());
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.mark;
+
+import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.round.Round;
+import io.camelredlock.core.internal.round.Votes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Copies the highest number that a read finds to each node that answers with less, also after the read has returned
+ * (S-W4). Confined to the round's serial executor.
+ */
+final class MarkRepair implements Round.Handler {
+
+    private static final long NO_MARK = -1;
+
+    /** Higher than any number, so that a node gets no copy before it has answered. */
+    private static final long UNANSWERED = Long.MAX_VALUE;
+
+    private final Predicate<Votes> isDecided;
+    private final BiConsumer<Integer, Long> copy;
+    private final long[] numbers;
+    private long highest = NO_MARK;
+
+    MarkRepair(int nodes, Predicate<Votes> isDecided, BiConsumer<Integer, Long> copy) {
+        this.isDecided = isDecided;
+        this.copy = copy;
+        this.numbers = new long[nodes];
+        Arrays.fill(numbers, UNANSWERED);
+    }
+
+    @Override
+    public boolean isDecided(Votes votes) {
+        return isDecided.test(votes);
+    }
+
+    @Override
+    public void decided(Votes votes) {
+        votes.each(Vote.Kind.GRANTED, this::note);
+        repair();
+    }
+
+    @Override
+    public void late(int node, Vote vote) {
+        if (vote.kind() == Vote.Kind.GRANTED) {
+            note(vote, node);
+            repair();
+        }
+    }
+
+    private void note(Vote vote, int node) {
+        List<Long> found = vote.answer().fences();
+        numbers[node] = found.isEmpty() ? NO_MARK : found.get(0);
+        highest = Math.max(highest, numbers[node]);
+    }
+
+    private void repair() {
+        for (int node = 0; node < numbers.length; node++) {
+            if (numbers[node] < highest) {
+                numbers[node] = highest;
+                copy.accept(node, highest);
+            }
+        }
+    }
+}

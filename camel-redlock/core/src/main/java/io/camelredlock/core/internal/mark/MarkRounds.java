@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.mark;
+
+import io.camelredlock.core.Command;
+import io.camelredlock.core.MarkAction;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
+import io.camelredlock.core.internal.config.OptionRules;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.QuorumFailure;
+import io.camelredlock.core.internal.round.Round;
+import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.internal.time.Validity;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads, writes, forgets and clears marks, each in one round (S-W). Immutable. */
+public record MarkRounds(NodeGroup nodes, Duration retention) {
+
+    public MarkRounds {
+        OptionRules.atLeast("retention", retention, Duration.ofMillis(1));
+        retention = Validity.finite(retention);
+    }
+
+    public CompletableFuture<OptionalLong> read(Resource mark) {
+        MarkRepair repair = new MarkRepair(
+                nodes.size(),
+                this::isDecided,
+                (node, number) -> nodes.send(node, command(MarkAction.COPY, mark, number)));
+        return ask(command(MarkAction.READ, mark, 0), repair).thenApply(votes -> {
+            requireQuorum("reading ", mark, votes);
+            return highest(votes);
+        });
+    }
+
+    public CompletableFuture<Void> write(Resource mark, long number) {
+        return ask(command(MarkAction.WRITE, mark, number), this::isDecided)
+                .thenAccept(votes -> requireQuorum("writing ", mark, votes));
+    }
+
+    /** Completes with whether any node had the mark. */
+    public CompletableFuture<Boolean> forget(Resource mark) {
+        return askAll("forgetting " + mark, command(MarkAction.FORGET, mark, 0))
+                .thenApply(votes -> highest(votes).isPresent());
+    }
+
+    public CompletableFuture<Votes> clear(Resource all) {
+        return askAll("clearing every " + all, command(MarkAction.CLEAR, all, 0));
+    }
+
+    private CompletableFuture<Votes> askAll(String what, Command command) {
+        return ask(command, votes -> false).thenApply(votes -> {
+            if (votes.granted().cardinality() < nodes.size()) {
+                throw new QuorumUnreachableException(
+                        what + " failed, and has to be repeated once every node confirms it: " + votes.list(),
+                        votes.list());
+            }
+            return votes;
+        });
+    }
+
+    private CompletableFuture<Votes> ask(Command command, Round.Handler handler) {
+        return new Round(nodes, new InlineSerialExecutor(), handler).ask(node -> command);
+    }
+
+    private Command command(MarkAction action, Resource mark, long number) {
+        return nodes.command(Verb.MARK, List.of(mark), List.of(), retention, List.of((long) action.ordinal(), number));
+    }
+
+    private boolean isDecided(Votes votes) {
+        return nodes.quorum().isReachedBy(votes.granted());
+    }
+
+    private void requireQuorum(String doing, Resource mark, Votes votes) {
+        if (!isDecided(votes)) {
+            throw QuorumFailure.of(doing + mark, nodes.quorum(), votes.list());
+        }
+    }
+
+    private static OptionalLong highest(Votes votes) {
+        return votes.list().stream()
+                .filter(vote -> vote.kind() == Vote.Kind.GRANTED)
+                .flatMap(vote -> vote.answer().fences().stream())
+                .mapToLong(Long::longValue)
+                .max();
+    }
+}
