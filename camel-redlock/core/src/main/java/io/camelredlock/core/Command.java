@@ -8,7 +8,7 @@ import java.util.List;
  * release.
  *
  * @param verb the operation
- * @param resources the resources, sorted and distinct; empty only for {@link Verb#STAND}
+ * @param resources the resources, sorted and distinct; for {@link Verb#STAND}, a group or else none
  * @param tokens the owner's token; for a release, all tokens sent to this node. For {@link Verb#FORCE}, the {@link
  *     Answer.Present#grant} of each grant to remove, or none to remove any
  * @param ttlMillis how long the node keeps the keys; for a release, how long they could still live

@@ -13,11 +13,13 @@ import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 
 /**
@@ -32,6 +34,9 @@ public final class Membership {
 
     private static final int LIVES = 3;
 
+    private final Resource list;
+    private final Duration renewal;
+    private final Map<String, Membership> groups = new ConcurrentHashMap<>();
     private final NodeGroup nodes;
     private final Timers timers;
     private final RedlockOptions options;
@@ -46,13 +51,25 @@ public final class Membership {
     private final ReleaseNotifications.Waiter waiter = new ChangeListener();
 
     private volatile Set<String> present = Set.of();
+    private String entry;
     private boolean joined;
     private boolean closed;
     private boolean listening;
-
     private long refreshes;
 
     Membership(NodeGroup nodes, UserCallbacks callbacks, ReleaseNotifications notifications) {
+        this(nodes, callbacks, notifications, Resource.MEMBERS, nodes.options().ttl());
+    }
+
+    private Membership(
+            NodeGroup nodes,
+            UserCallbacks callbacks,
+            ReleaseNotifications notifications,
+            Resource list,
+            Duration renewal) {
+        this.list = list;
+        this.renewal = renewal;
+        this.entry = nodes.options().memberId();
         this.nodes = nodes;
         this.timers = nodes.timers();
         this.options = nodes.options();
@@ -62,6 +79,40 @@ public final class Membership {
         this.nextExpiry = new Alarm(timers, serial);
         this.notifications = notifications;
         this.table = new MemberTable(nodes.size());
+    }
+
+    /**
+     * Returns a separate list for the members that use the same name. Its entries disappear after one ttl, and members
+     * renew them three times as often. Custom {@link Node}s must honour the resource of {@link Verb#STAND} for this.
+     */
+    public Membership group(String name) {
+        Resource key = new Resource(Resource.Space.MEMBERS, "group:" + name);
+        Duration often = options.ttl().dividedBy(LIVES);
+        return groups.computeIfAbsent(name, absent -> new Membership(nodes, callbacks, notifications, key, often));
+    }
+
+    /**
+     * Registers this engine in a {@link #group} under a text instead of its id, and removes its previous text. The text
+     * must be one line that no other member uses.
+     *
+     * @return completes when {@link #members} reflects the answers of the reachable nodes
+     */
+    public CompletionStage<Void> joinAs(String text) {
+        if (list.equals(Resource.MEMBERS) || text.isBlank() || !text.matches(".+")) {
+            throw new IllegalArgumentException("joinAs needs a group and a text of one line");
+        }
+        CompletableFuture<Void> listed = new CompletableFuture<>();
+        serial.run(() -> {
+            String previous = joined ? entry : text;
+            entry = text;
+            joined = !closed;
+            ask(joined ? renewal.multipliedBy(LIVES) : Duration.ZERO, text, listed);
+            if (!previous.equals(text)) {
+                ask(Duration.ZERO, previous, new CompletableFuture<>()); // last, so that the member is never missing
+            }
+            schedule();
+        });
+        return listed;
     }
 
     /** Registers this engine as a member, in the background. Idempotent. */
@@ -84,7 +135,7 @@ public final class Membership {
         serial.run(() -> {
             if (joined) {
                 joined = false;
-                ask(Duration.ZERO, options.memberId(), left);
+                ask(Duration.ZERO, entry, left);
                 schedule();
             } else {
                 left.complete(null);
@@ -124,7 +175,9 @@ public final class Membership {
             closed = true;
             watchers.clear();
         });
-        return leave().toCompletableFuture();
+        return groups.values().stream()
+                .map(Membership::close)
+                .reduce(leave().toCompletableFuture(), CompletableFuture::allOf);
     }
 
     private boolean isWanted() {
@@ -134,16 +187,14 @@ public final class Membership {
     /** Reads the members, and renews our entry if we have joined. */
     private void refresh() {
         if (isWanted()) {
-            ask(
-                    joined ? options.ttl().multipliedBy(LIVES) : Duration.ZERO,
-                    joined ? options.memberId() : "",
-                    new CompletableFuture<>());
+            ask(joined ? renewal.multipliedBy(LIVES) : Duration.ZERO, joined ? entry : "", new CompletableFuture<>());
         }
         schedule();
     }
 
     private void ask(Duration stay, String who, CompletableFuture<Void> done) {
-        Command stand = new Command(Verb.STAND, List.of(), List.of(), stay.toMillis(), List.of(), who);
+        List<Resource> named = list.equals(Resource.MEMBERS) ? List.of() : List.of(list);
+        Command stand = new Command(Verb.STAND, named, List.of(), stay.toMillis(), List.of(), who);
         new Round(nodes, serial, new RefreshRound(++refreshes, done)).start(node -> stand);
     }
 
@@ -151,9 +202,7 @@ public final class Membership {
         nextRefresh.cancel();
         if (isWanted()) {
             nextRefresh.set(
-                    timers.aligned(
-                            options.ttl().toNanos(), options.extendPeriod().toNanos() / 10),
-                    this::refresh);
+                    timers.aligned(renewal.toNanos(), options.extendPeriod().toNanos() / 10), this::refresh);
         }
         listen(isWanted());
         update();
@@ -161,14 +210,14 @@ public final class Membership {
 
     /** The step that threw may have been the one to schedule the next refresh. */
     private void recover() {
-        nextRefresh.set(options.ttl().toNanos(), this::refresh);
+        nextRefresh.set(renewal.toNanos(), this::refresh);
     }
 
     private void listen(boolean wanted) {
         if (wanted && !listening) {
-            notifications.add(Resource.MEMBERS, waiter);
+            notifications.add(list, waiter);
         } else if (!wanted && listening) {
-            notifications.remove(Resource.MEMBERS, waiter);
+            notifications.remove(list, waiter);
         }
         listening = wanted;
     }
@@ -183,9 +232,9 @@ public final class Membership {
     private void update() {
         long now = timers.now();
         SortedSet<String> members = isWanted() ? table.at(now) : new TreeSet<>();
-        members.remove(options.memberId());
+        members.remove(entry);
         if (joined) {
-            members.add(options.memberId());
+            members.add(entry);
         }
         if (!members.equals(present)) {
             present = Collections.unmodifiableSortedSet(members);

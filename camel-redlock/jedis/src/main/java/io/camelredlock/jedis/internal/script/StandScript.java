@@ -9,7 +9,7 @@ import io.camelredlock.core.Resource;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Updates and reads the list of members. A node has one such list, so each command gets a call of its own. */
+/** Updates and reads the list of all members, or that of a group. Each command gets a call of its own. */
 final class StandScript extends VerbScript {
 
     /** Milliseconds and id. Entries that other programs wrote into the set are ignored. */
@@ -21,7 +21,7 @@ final class StandScript extends VerbScript {
 
     @Override
     List<Resource> resources(Command command) {
-        return List.of(Resource.MEMBERS);
+        return command.resources().isEmpty() ? List.of(Resource.MEMBERS) : command.resources();
     }
 
     @Override
