@@ -43,7 +43,8 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
-            "io.camelredlock.component", List.of("options", "engine", "routes", "monitor", "cluster", "lock"));
+            "io.camelredlock.component",
+            List.of("options", "engine", "routes", "balance", "monitor", "cluster", "lock", "recipe"));
 
     @ArchTest
     static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.component");
