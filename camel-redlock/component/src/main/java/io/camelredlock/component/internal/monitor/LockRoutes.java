@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
-import io.camelredlock.core.Lease;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +11,7 @@ import org.apache.camel.ExtendedCamelContext;
 /** Finds the route that took a lock. Only components know routes, and several may share one engine. Thread-safe. */
 public final class LockRoutes {
 
-    private final Map<Object, Function<Lease, Optional<String>>> components = new ConcurrentHashMap<>();
+    private final Map<Object, Function<String, Optional<String>>> components = new ConcurrentHashMap<>();
 
     private LockRoutes() {}
 
@@ -27,14 +26,14 @@ public final class LockRoutes {
     }
 
     /** Replaces what the component has added before. */
-    public void add(Object component, Function<Lease, Optional<String>> routeOf) {
+    public void add(Object component, Function<String, Optional<String>> routeOf) {
         components.put(component, routeOf);
     }
 
     /** Empty if Java code took the lock. */
-    Optional<String> routeOf(Lease lease) {
+    Optional<String> routeOf(String lock) {
         return components.values().stream()
-                .flatMap(routeOf -> routeOf.apply(lease).stream())
+                .flatMap(routeOf -> routeOf.apply(lock).stream())
                 .findAny();
     }
 }
