@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component;
+
+import io.camelredlock.component.internal.lock.LossGuard;
+import io.camelredlock.component.internal.monitor.EngineMonitor;
+import io.camelredlock.component.internal.recipe.ManagedRepository;
+import io.camelredlock.component.internal.recipe.RepositoryKeys;
+import io.camelredlock.component.internal.recipe.RepositoryRules;
+import io.camelredlock.component.internal.recipe.RepositorySettings;
+import org.apache.camel.CamelContext;
+import org.apache.camel.CamelContextAware;
+import org.apache.camel.Consumer;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.Service;
+import org.apache.camel.spi.IdempotentRepository;
+import org.apache.camel.spi.Metadata;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.support.service.ServiceSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a cluster process each message or file once, and loses none to a crash. It serves {@code idempotentConsumer}
+ * and the consumers of {@code file:}, {@code ftp:} and {@code sftp:}.
+ *
+ * <p>Work in progress is a lease, which expires if its member crashes. Finished work is a mark, which Redis keeps for
+ * the retention. The repository uses the engine of the redlock component. Stopping it releases nothing, because Camel
+ * stops it with any one of its routes.
+ *
+ * <p>Durations are in milliseconds. Thread-safe once configured.
+ */
+@Metadata(
+        label = "bean",
+        description = "Processes each message or file once in a cluster, with leases and marks on Redis (Redlock)",
+        annotations = {"interfaceName=org.apache.camel.spi.IdempotentRepository"})
+public class RedlockIdempotentRepository extends ServiceSupport implements IdempotentRepository, CamelContextAware {
+
+    @Metadata(
+            description = "The name under which all members share their keys. It must not contain a colon or brace.",
+            required = true)
+    private @Nullable String name;
+
+    @Metadata(
+            description = "How long Redis remembers a finished key.",
+            javaType = "java.time.Duration",
+            defaultValue = "604800000")
+    private long retention = 604_800_000;
+
+    @Metadata(
+            description =
+                    "The time after which the engine stops extending the lease on a key, even if the work still runs.",
+            javaType = "java.time.Duration",
+            defaultValue = "3600000")
+    private long maxHold = RepositorySettings.DEFAULT_MAX_HOLD;
+
+    @Metadata(
+            description =
+                    "How long a message waits while its key is in progress or Redis is down. Defaults to maxHold.",
+            javaType = "java.time.Duration")
+    private @Nullable Long timeout;
+
+    @Metadata(description = "The name of the redlock component.", defaultValue = "redlock", label = "advanced")
+    private String component = "redlock";
+
+    private final EngineMonitor monitor = new EngineMonitor(this);
+    private volatile @Nullable CamelContext camelContext;
+    private volatile @Nullable RepositoryKeys keys;
+
+    /** Creates a repository whose name must still be set. */
+    public RedlockIdempotentRepository() {}
+
+    /** Creates a repository with this name. */
+    public RedlockIdempotentRepository(String name) {
+        this.name = name;
+    }
+
+    /**
+     * Takes the key for an exchange. In a route it waits until the key is done or free, and throws after the timeout.
+     * For the read lock of a file it behaves like {@link #add(String)}.
+     *
+     * @return false if the key is done, or if this exchange has taken it already
+     */
+    @Override
+    public boolean add(Exchange exchange, String key) {
+        return keys().add(exchange, key);
+    }
+
+    /**
+     * Tries once to take the key for a consumer that polls.
+     *
+     * @return false if the key is done or in progress, or if Redis fails; so false does not prove a duplicate
+     */
+    @Override
+    public boolean add(String key) {
+        return keys().tryAdd(null, key);
+    }
+
+    /** Returns whether the key is done. */
+    @Override
+    public boolean contains(Exchange exchange, String key) {
+        return keys().once().isDone(key);
+    }
+
+    /** Returns whether the key is done, or in progress in this repository. */
+    @Override
+    public boolean contains(String key) {
+        return keys().isInProgress(key) || keys().once().isDone(key);
+    }
+
+    /** Marks the key as done if this exchange has taken it. Logs a failure instead of throwing. */
+    @Override
+    public boolean confirm(Exchange exchange, String key) {
+        return keys().confirm(exchange, key);
+    }
+
+    /** Marks the key as done if {@link #add(String)} has taken it. Logs a failure instead of throwing. */
+    @Override
+    public boolean confirm(String key) {
+        return keys().confirm(null, key);
+    }
+
+    /** Frees the key if this exchange has taken it. A key that is done stays done: see {@link #forget}. */
+    @Override
+    public boolean remove(Exchange exchange, String key) {
+        return keys().remove(exchange, key);
+    }
+
+    /** Frees the key if {@link #add(String)} has taken it. A key that is done stays done: see {@link #forget}. */
+    @Override
+    public boolean remove(String key) {
+        return keys().remove(null, key);
+    }
+
+    /** Lets a key be processed again, and returns whether it was done. Throws unless every node confirms. */
+    public boolean forget(String key) {
+        return keys().once().forget(key);
+    }
+
+    /** Forgets all keys that are done. Throws unless every node confirms. */
+    @Override
+    public void clear() {
+        keys().once().clear();
+    }
+
+    @Override
+    protected void doStart() {
+        RepositoryKeys started = keys();
+        started.prepare();
+        monitor.registerMBean(new ManagedRepository(started), "repository", started.name());
+    }
+
+    private RepositoryKeys keys() {
+        RepositoryKeys known = keys;
+        return known != null ? known : createKeys();
+    }
+
+    /** Camel may use a repository before it starts it. */
+    private synchronized RepositoryKeys createKeys() {
+        CamelContext context = camelContext;
+        if (name == null || name.isBlank()) {
+            throw new IllegalArgumentException(
+                    "name is not set on a RedlockIdempotentRepository: set the name under which all members share their keys");
+        }
+        if (context == null) {
+            throw new IllegalStateException(
+                    this + " has no CamelContext: bind it in Camel's registry, or call setCamelContext");
+        }
+        RepositoryKeys created = keys;
+        if (created == null) {
+            RepositorySettings settings = new RepositorySettings(
+                    context.resolvePropertyPlaceholders(name), retention, maxHold, timeout == null ? maxHold : timeout);
+            RedlockComponent redlock =
+                    context.getComponent(context.resolvePropertyPlaceholders(component), RedlockComponent.class);
+            created = new RepositoryKeys(settings, redlock.engine(), redlock.locks());
+            keys = created;
+        }
+        return created;
+    }
+
+    @Override
+    public @Nullable CamelContext getCamelContext() {
+        return camelContext;
+    }
+
+    @Override
+    public synchronized void setCamelContext(CamelContext context) {
+        if (!context.equals(camelContext)) {
+            camelContext = context;
+            context.addLifecycleStrategy(new Lifecycle());
+            LossGuard.addTo(context);
+        }
+    }
+
+    public @Nullable String getName() {
+        return name;
+    }
+
+    /** Sets the name under which all members share their keys. */
+    public void setName(@Nullable String name) {
+        this.name = name;
+    }
+
+    public long getRetention() {
+        return retention;
+    }
+
+    /** Sets how long Redis remembers a finished key, in milliseconds. */
+    public void setRetention(long retention) {
+        this.retention = retention;
+    }
+
+    public long getMaxHold() {
+        return maxHold;
+    }
+
+    /** Sets the milliseconds after which the engine stops extending the lease on a key. */
+    public void setMaxHold(long maxHold) {
+        this.maxHold = maxHold;
+    }
+
+    public @Nullable Long getTimeout() {
+        return timeout;
+    }
+
+    /** Sets how long a message waits for its key, in milliseconds; null for {@code maxHold}. */
+    public void setTimeout(@Nullable Long timeout) {
+        this.timeout = timeout;
+    }
+
+    public String getComponent() {
+        return component;
+    }
+
+    /** Sets the name of the redlock component. */
+    public void setComponent(String component) {
+        this.component = component;
+    }
+
+    @Override
+    public String toString() {
+        return "RedlockIdempotentRepository '" + name + "'";
+    }
+
+    /** Checks each route before its consumer starts, and cleans up when the context has stopped. */
+    private final class Lifecycle extends LifecycleStrategySupport {
+
+        @Override
+        public void onServiceAdd(CamelContext context, Service service, @Nullable Route route) {
+            if (service instanceof Consumer && route != null) {
+                new RepositoryRules(RedlockIdempotentRepository.this, maxHold, route).check();
+            }
+        }
+
+        @Override
+        public void onContextStopping(CamelContext context) {
+            monitor.unregister();
+        }
+
+        @Override
+        public void onContextStopped(CamelContext context) {
+            keys = null; // after a restart, the context has another component
+        }
+    }
+}

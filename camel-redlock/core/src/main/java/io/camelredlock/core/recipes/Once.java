@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import io.camelredlock.core.AbortSignal;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Marks;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.core.Work;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the work for a key unless some member has done it. Work in progress is a lease, which expires if its member
+ * crashes. Finished work is a mark, which the nodes keep for the retention. A crash between the effect of the work and
+ * its mark repeats the work.
+ *
+ * <p>A key may be any text. Immutable and thread-safe.
+ */
+public final class Once {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Once.class);
+
+    private final Redlock redlock;
+    private final String name;
+    private final Duration retention;
+    private final Duration maxHold;
+    private final @Nullable Duration timeout;
+    private final Marks marks;
+
+    /**
+     * Creates an instance with a retention of seven days and a {@code maxHold} of one hour.
+     *
+     * @param name the name under which all members share their keys, without a colon or brace
+     */
+    public Once(Redlock redlock, String name) {
+        this(redlock, name, Duration.ofDays(7), Duration.ofHours(1), null);
+    }
+
+    private Once(Redlock redlock, String name, Duration retention, Duration maxHold, @Nullable Duration timeout) {
+        this.redlock = redlock;
+        this.name = name;
+        this.retention = retention;
+        this.maxHold = maxHold;
+        this.timeout = timeout;
+        this.marks = redlock.marks(name, retention);
+    }
+
+    /** Returns a copy whose marks last this long. A read renews a mark that has less than half of this time left. */
+    public Once retention(Duration value) {
+        return new Once(redlock, name, value, maxHold, timeout);
+    }
+
+    /** Returns a copy whose leases the engine extends for this long, so that stuck work does not block its key for ever. */
+    public Once maxHold(Duration value) {
+        return new Once(redlock, name, retention, atLeast("maxHold", value, Duration.ofMillis(1)), timeout);
+    }
+
+    /** Returns a copy that waits this long for a key in progress, or for the nodes. The default is {@code maxHold}. */
+    public Once timeout(Duration value) {
+        return new Once(redlock, name, retention, maxHold, atLeast("timeout", value, Duration.ZERO));
+    }
+
+    private static Duration atLeast(String option, Duration value, Duration least) {
+        if (value.compareTo(least) < 0) {
+            throw new IllegalArgumentException(
+                    option + " must be at least " + least.toMillis() + " ms, but is " + value.toMillis() + " ms");
+        }
+        return value;
+    }
+
+    /**
+     * Calls {@link #begin}, runs the work and marks the key as done. If the work throws, the key stays free.
+     *
+     * @return the result of the work, which must not be null, or empty if the key was done
+     * @throws LeaseLostException if the lease was lost before the work returned; the work may have stopped early, so the
+     *     key is not marked
+     * @throws Exception if the work or {@link #begin} throws
+     */
+    public <T> Optional<T> run(String key, Work<T> work) throws Exception {
+        Optional<Claim> begun = begin(key);
+        if (begun.isEmpty()) {
+            return Optional.empty();
+        }
+        try (Claim claim = begun.get()) {
+            AbortSignal signal = AbortSignal.of(claim.lease());
+            T result = work.run(claim.lease(), signal);
+            signal.throwIfAborted();
+            claim.finish();
+            return Optional.of(Objects.requireNonNull(result, "the work was done and returned null: return a value"));
+        }
+    }
+
+    /**
+     * Waits until the key is done or free, and takes it if it is free.
+     *
+     * @return the claim, which the caller must finish or close, or empty if the key is done
+     * @throws TimeoutException if the key is still in progress after the timeout
+     * @throws QuorumUnreachableException if too few nodes answered
+     * @throws TakeoverPendingException if a previous worker may stay active beyond the timeout
+     */
+    public Optional<Claim> begin(String key) throws InterruptedException, TimeoutException {
+        Duration wait = timeout == null ? maxHold : timeout;
+        LeaseRequest request = request(key, wait);
+        Lease lease = redlock.acquire(request)
+                .orElseThrow(() -> new TimeoutException(request.resources().get(0) + " is still in progress after "
+                        + request.timeout().toMillis() + " ms. Try again later, or raise timeout"));
+        return unlessDone(key, lease, Collections.min(List.of(wait, request.ttl())));
+    }
+
+    /**
+     * Takes the key if it is free now. This suits a caller that polls, because a key that is done costs only one read.
+     *
+     * @return the claim, which the caller must finish or close, or empty if the key is done or in progress
+     * @throws QuorumUnreachableException if too few nodes answered
+     * @throws TakeoverPendingException if a previous worker may still be active
+     */
+    public Optional<Claim> tryBegin(String key) throws InterruptedException {
+        return isDone(key)
+                ? Optional.empty()
+                : redlock.acquire(request(key, Duration.ZERO)).flatMap(lease -> unlessDone(key, lease, Duration.ZERO));
+    }
+
+    private LeaseRequest request(String key, Duration wait) {
+        return marks.request(key)
+                .timeout(wait)
+                .retryCount(RedlockOptions.UNLIMITED)
+                .autoExtend(true)
+                .maxHold(maxHold);
+    }
+
+    /** Only a read under the lease counts: another member may have finished between an earlier read and the grant. */
+    private Optional<Claim> unlessDone(String key, Lease lease, Duration wait) {
+        Optional<Claim> claim = Optional.empty();
+        try {
+            if (marks.timeout(wait).read(key).isEmpty()) {
+                AbortSignal.of(lease).throwIfAborted();
+                claim = Optional.of(new Claim(key, lease));
+            }
+            return claim;
+        } finally {
+            if (claim.isEmpty()) {
+                lease.releaseAsync();
+            }
+        }
+    }
+
+    /**
+     * Returns whether the key is done.
+     *
+     * @throws QuorumUnreachableException if too few nodes answered
+     */
+    public boolean isDone(String key) {
+        return marks.read(key).isPresent();
+    }
+
+    /**
+     * Lets the work for a key run again.
+     *
+     * @return whether the key was done
+     * @throws QuorumUnreachableException unless every node confirmed
+     */
+    public boolean forget(String key) {
+        return marks.forget(key);
+    }
+
+    /**
+     * Forgets all keys of this name. Their marks take up memory until their retention is over.
+     *
+     * @throws QuorumUnreachableException unless every node confirmed
+     */
+    public void clear() {
+        marks.clear();
+    }
+
+    /** The right to do the work for one key. Any thread may finish or close it. */
+    public final class Claim implements AutoCloseable {
+
+        private final String key;
+        private final Lease lease;
+        private volatile boolean finished;
+
+        private Claim(String key, Lease lease) {
+            this.key = key;
+            this.lease = lease;
+        }
+
+        /** Returns the lease on the key, which the engine extends. Its fencing token is higher with each attempt. */
+        public Lease lease() {
+            return lease;
+        }
+
+        /**
+         * Marks the key as done, even if the lease was lost, and releases the lease. If too few nodes confirm the mark
+         * within one ttl, it logs an error instead of throwing, because the work has succeeded.
+         *
+         * @return whether a quorum of nodes has the mark
+         */
+        public boolean finish() {
+            try {
+                marks.timeout(redlock.options().ttl()).write(key, 0);
+                return true;
+            } catch (RedlockException unwritten) {
+                Resource work = marks.request(key).resources().get(0);
+                LOG.error(
+                        "{} is finished but not marked as done, so it may run again: {}", work, unwritten.getMessage());
+                return false;
+            } finally {
+                finished = true;
+                lease.releaseAsync();
+            }
+        }
+
+        /** Frees the key for another attempt, unless it is finished. Logs a failure instead of throwing. */
+        @Override
+        public void close() {
+            if (!finished) {
+                lease.close();
+            }
+        }
+    }
+}
