@@ -5,6 +5,8 @@ import io.camelredlock.component.internal.engine.ComponentOptions;
 import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LossGuard;
+import io.camelredlock.component.internal.monitor.LockRoutes;
+import io.camelredlock.component.internal.recipe.WaitingTicks;
 import io.camelredlock.core.Redlock;
 import java.util.Map;
 import org.apache.camel.Endpoint;
@@ -27,6 +29,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     private final PropertyConfigurer options = new ComponentOptions(new RedlockComponentConfigurer());
     private final ComponentEngine engine = new ComponentEngine(this);
+    private final WaitingTicks ticks = new WaitingTicks(engine.locks());
 
     @Metadata(
             description =
@@ -45,7 +48,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     @Override
     protected Endpoint createEndpoint(String uri, String remaining, Map<String, Object> parameters) throws Exception {
-        RedlockEndpoint endpoint = new RedlockEndpoint(uri, this, engine.locks(), engine::watch);
+        RedlockEndpoint endpoint = new RedlockEndpoint(uri, this, engine.locks(), ticks, engine::watch);
         setProperties(endpoint, parameters);
         return endpoint;
     }
@@ -64,11 +67,11 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     protected void doInit() throws Exception {
         super.doInit();
         LossGuard.addTo(getCamelContext());
+        LockRoutes.of(getCamelContext()).add(this, engine.locks()::routeOf);
     }
 
     @Override
     protected void doStop() throws Exception {
-
         engine.close();
         super.doStop();
     }

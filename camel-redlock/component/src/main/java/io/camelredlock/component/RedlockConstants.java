@@ -66,7 +66,7 @@ public final class RedlockConstants {
 
     @Metadata(
             description =
-                    "A number greater than that of every earlier holder; absent for several resources. RedlockLeadershipPolicy sets it as an exchange property.",
+                    "A number greater than that of every earlier holder; absent for permits and for several resources. RedlockLeadershipPolicy sets it as an exchange property.",
             javaType = "long")
     public static final String FENCING_TOKEN = "CamelRedlockFencingToken";
 
@@ -76,6 +76,13 @@ public final class RedlockConstants {
                     "An exchange property with the latest lease. You can pass it to other exchanges in this process.",
             javaType = "io.camelredlock.core.Lease")
     public static final String LEASE = "CamelRedlockLease";
+
+    @Metadata(
+            label = "producer",
+            description =
+                    "The tick of oncePerTick, in milliseconds since 1970: the scheduled fire time, or the start of the period.",
+            javaType = "long")
+    public static final String TICK = "CamelRedlockTick";
 
     @Metadata(
             label = "consumer",

@@ -7,6 +7,9 @@ import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockSettings;
 import io.camelredlock.component.internal.lock.RedlockProducer;
 import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.recipe.TickProducer;
+import io.camelredlock.component.internal.recipe.WaitingTicks;
+import io.camelredlock.core.LeaseRequest;
 import java.util.function.BiFunction;
 import org.apache.camel.AsyncEndpoint;
 import org.apache.camel.Category;
@@ -49,6 +52,19 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @UriParam(
             label = "producer",
+            description = "How many exchanges of the whole cluster may hold the name at once, from 1 to 32.",
+            defaultValue = "1")
+    private int permits = 1;
+
+    @UriParam(
+            label = "producer",
+            description =
+                    "Makes oncePerTick run once in each slot of this length, aligned to UTC, instead of once per scheduled fire time.",
+            javaType = "java.time.Duration")
+    private @Nullable Long period;
+
+    @UriParam(
+            label = "producer",
             description = "How long the lock outlives a crashed holder. Defaults to the ttl of the engine.",
             javaType = "java.time.Duration")
     private @Nullable Long ttl;
@@ -56,7 +72,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     @UriParam(
             label = "producer",
             description =
-                    "How long to wait for the lock. Defaults to the timeout of the engine; tryAcquire makes one attempt.",
+                    "How long to wait for the lock. Defaults to the timeout of the engine; tryAcquire makes one attempt, and oncePerTick has no limit.",
             javaType = "java.time.Duration")
     private @Nullable Long timeout;
 
@@ -86,7 +102,8 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @UriParam(
             label = "producer",
-            description = "The time after which the engine stops extending the lock, even if the work still runs.",
+            description =
+                    "The time after which the engine stops extending the lock, even if the work still runs. For oncePerTick the default is no limit.",
             javaType = "java.time.Duration",
             defaultValue = "300000")
     private long maxHold = 300_000;
@@ -123,23 +140,30 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
             defaultValue = "true")
     private boolean initialEvent = true;
 
+    private boolean isMaxHoldSet;
+
     private final ComponentLocks locks;
+    private final WaitingTicks ticks;
     private final BiFunction<String, Runnable, NamespaceWatch> watches;
 
     RedlockEndpoint(
             String uri,
             Component component,
             ComponentLocks locks,
+            WaitingTicks ticks,
             BiFunction<String, Runnable, NamespaceWatch> watches) {
         super(uri, component);
         this.locks = locks;
+        this.ticks = ticks;
         this.watches = watches;
         this.resource = ResourceNames.ofUri(uri);
     }
 
     @Override
     public Producer createProducer() {
-        return new RedlockProducer(this, locks);
+        return operation == RedlockOperation.oncePerTick
+                ? new TickProducer(this, locks, ticks)
+                : new RedlockProducer(this, locks);
     }
 
     @Override
@@ -175,6 +199,25 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     /** Sets the separator between several resources; null for a single name. */
     public void setSeparator(@Nullable String separator) {
         this.separator = separator;
+    }
+
+    public @Nullable Long getPeriod() {
+        return period;
+    }
+
+    /** Sets the length of a slot of oncePerTick in milliseconds; null to use the scheduled fire time. */
+    public void setPeriod(@Nullable Long period) {
+        this.period = period;
+    }
+
+    @Override
+    public int getPermits() {
+        return permits;
+    }
+
+    /** Sets how many exchanges of the whole cluster may hold the name at once. */
+    public void setPermits(int permits) {
+        this.permits = permits;
     }
 
     @Override
@@ -236,12 +279,13 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @Override
     public long getMaxHold() {
-        return maxHold;
+        return isMaxHoldSet || operation != RedlockOperation.oncePerTick ? maxHold : LeaseRequest.FOREVER.toMillis();
     }
 
     /** Sets the milliseconds after which the engine stops extending the lock. */
     public void setMaxHold(long maxHold) {
         this.maxHold = maxHold;
+        isMaxHoldSet = true;
     }
 
     @Override

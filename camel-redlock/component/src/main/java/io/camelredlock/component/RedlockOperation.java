@@ -16,5 +16,7 @@ public enum RedlockOperation {
     /** Turns the lease into a string that another process can adopt. */
     handover,
     /** Continues a lease that another process has handed over. */
-    adopt
+    adopt,
+    /** Lets one member run each tick of a schedule, and ends the route on the others when the tick has finished. */
+    oncePerTick
 }

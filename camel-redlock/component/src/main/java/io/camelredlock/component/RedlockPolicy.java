@@ -42,6 +42,11 @@ public class RedlockPolicy implements Policy, LockSettings {
     private @Nullable String separator;
 
     @Metadata(
+            description = "How many exchanges of the whole cluster may hold the name at once, from 1 to 32.",
+            defaultValue = "1")
+    private int permits = 1;
+
+    @Metadata(
             description = "How long the lock outlives a crashed holder. Defaults to the ttl of the engine.",
             javaType = "java.time.Duration")
     private @Nullable Long ttl;
@@ -138,6 +143,16 @@ public class RedlockPolicy implements Policy, LockSettings {
     /** Sets the separator between several resources; null for a single name. */
     public void setSeparator(@Nullable String separator) {
         this.separator = separator;
+    }
+
+    @Override
+    public int getPermits() {
+        return permits;
+    }
+
+    /** Sets how many exchanges of the whole cluster may hold the name at once. */
+    public void setPermits(int permits) {
+        this.permits = permits;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.lock.ExchangeLock.Terms;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.recipes.Permits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.slf4j.Logger;
@@ -36,7 +38,10 @@ public final class ComponentLocks {
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     private final Map<Lease, ExchangeLock> held = new ConcurrentHashMap<>();
 
+    private final Map<Integer, EnginePermits> permits = new ConcurrentHashMap<>();
     private final AtomicLong made = new AtomicLong();
+
+    private record EnginePermits(Redlock redlock, Permits permits) {}
 
     public ComponentLocks(Supplier<CamelEngine> engine, BooleanSupplier started) {
         this.started = started;
@@ -55,21 +60,56 @@ public final class ComponentLocks {
         return engine.get().redlock();
     }
 
+    public CamelEngine engine() {
+        return engine.get();
+    }
+
     /** Delivers the result on the executor. Cancelling the future stops the wait. */
+    public CompletableFuture<Optional<Lease>> acquire(
+            LeaseRequest request, Executor threads, Consumer<String> refusedBy) {
+        return untilStop(redlock().acquireAsync(request, threads, refusedBy));
+    }
+
+    CompletableFuture<Optional<Lease>> acquirePermit(LeaseRequest request, int count, Executor threads) {
+        Redlock redlock = redlock();
+        EnginePermits shared = permits.compute(
+                count,
+                (key, known) -> known != null && known.redlock() == redlock // a cluster service may replace its engine
+                        ? known
+                        : new EnginePermits(redlock, new Permits(redlock, count)));
+        return untilStop(shared.permits().acquireAsync(request, threads));
+    }
+
     @SuppressWarnings({
         "CollectionUndefinedEquality", // futures compare by identity
         "FutureReturnValueIgnored" // the caller handles the failure
     })
-    CompletableFuture<Optional<Lease>> acquire(LeaseRequest request, Executor threads) {
-        CompletableFuture<Optional<Lease>> acquiring = redlock().acquireAsync(request, threads);
+    private CompletableFuture<Optional<Lease>> untilStop(CompletableFuture<Optional<Lease>> acquiring) {
         waiting.add(acquiring);
         acquiring.whenComplete((lease, failure) -> waiting.remove(acquiring));
         return acquiring;
     }
 
-    ExchangeLock register(Lease lease, LockSettings settings) {
-        Terms terms = new Terms(settings.getScope(), settings.getOnLost(), minimum(settings.getMinHold()));
-        ExchangeLock lock = new ExchangeLock(lease, terms, engine, () -> held.remove(lease));
+    /** Gives a new lease to the exchange, and sets the result headers. */
+    public void hold(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
+        ExchangeLock lock = register(lease, purpose, settings);
+        ExchangeLocks.add(lock, exchange);
+        ResultHeaders.acquired(exchange, purpose.names(), lock);
+    }
+
+    /** Fails the exchange if it loses a lease that is no lock of the route. The caller releases the lease. */
+    public void guard(Exchange exchange, Lease lease) {
+        ExchangeLocks.add(register(lease, LockPurpose.GUARD, Terms.GUARDED), exchange);
+        ResultHeaders.addFencingToken(exchange.getMessage(), lease);
+    }
+
+    ExchangeLock register(Lease lease, LockPurpose purpose, LockSettings settings) {
+        return register(
+                lease, purpose, new Terms(settings.getScope(), settings.getOnLost(), minimum(settings.getMinHold())));
+    }
+
+    private ExchangeLock register(Lease lease, LockPurpose purpose, Terms terms) {
+        ExchangeLock lock = new ExchangeLock(lease, purpose, terms, engine, () -> held.remove(lease));
         held.put(lease, lock);
         if (made.incrementAndGet() % SWEEP == 0) {
             held.values().removeIf(ExchangeLock::isReleasedElsewhere);
@@ -92,9 +132,20 @@ public final class ComponentLocks {
                 .map(lock -> lock.describeHolder(asking));
     }
 
+    /** Returns the route that acquired a lock which this component holds. */
+    public Optional<String> routeOf(String resource) {
+        return held.values().stream()
+                .filter(lock ->
+                        lock.lease().isValid() && lock.lease().resources().contains(resource))
+                .flatMap(lock -> lock.route().stream())
+                .findAny();
+    }
+
     /** Wraps a lease that another part of the process has put into the exchange. */
     ExchangeLock passed(Lease lease) {
-        return new ExchangeLock(lease, Terms.PASSED, engine, () -> held.remove(lease));
+        ExchangeLock known = held.get(lease);
+        LockPurpose purpose = known == null ? LockPurpose.lock(lease) : known.purpose();
+        return new ExchangeLock(lease, purpose, Terms.PASSED, engine, () -> held.remove(lease));
     }
 
     boolean sharesEngineWith(ExchangeLock lock) {
@@ -116,6 +167,7 @@ public final class ComponentLocks {
     }
 
     public int held() {
+        held.values().removeIf(ExchangeLock::isReleasedElsewhere);
         return held.size();
     }
 
@@ -127,9 +179,12 @@ public final class ComponentLocks {
                 .map(lock -> lock.lease().resources())
                 .toList();
         if (!inUse.isEmpty()) {
-            LOG.warn("The component stopped while locks {} were in use; they are left to expire", inUse);
+            LOG.warn(
+                    "The component stopped while locks {} were in use; they are left to expire",
+                    ResourceNames.printable(inUse));
         }
         held.values().forEach(ExchangeLock::abandon);
         held.clear();
+        permits.clear();
     }
 }

@@ -33,22 +33,27 @@ final class ExchangeLock {
     record Terms(RedlockScope scope, OnLost onLost, CompletionStage<?> minHold) {
         static final Terms PASSED =
                 new Terms(RedlockScope.manual, OnLost.ignore, CompletableFuture.completedStage(null));
+        static final Terms GUARDED = new Terms(RedlockScope.exchange, OnLost.fail, PASSED.minHold());
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(ExchangeLock.class);
 
     private final Lease lease;
+    private final LockPurpose purpose;
     private final Terms terms;
     private final Supplier<CamelEngine> engine;
     private final Runnable onReleased;
     private final LockEntries entries = new LockEntries();
 
     private volatile Function<Exchange, String> holder = asking -> "an exchange of this context";
+    private volatile @Nullable String routeId;
+    private volatile boolean lossReported;
     private volatile boolean ended;
     private volatile boolean abandoned;
 
-    ExchangeLock(Lease lease, Terms terms, Supplier<CamelEngine> engine, Runnable onReleased) {
+    ExchangeLock(Lease lease, LockPurpose purpose, Terms terms, Supplier<CamelEngine> engine, Runnable onReleased) {
         this.lease = lease;
+        this.purpose = purpose;
         this.terms = terms;
         this.engine = engine;
         this.onReleased = onReleased;
@@ -59,6 +64,10 @@ final class ExchangeLock {
 
     Lease lease() {
         return lease;
+    }
+
+    LockPurpose purpose() {
+        return purpose;
     }
 
     boolean isManual() {
@@ -84,15 +93,20 @@ final class ExchangeLock {
     }
 
     boolean covers(List<String> resources) {
-        return !isEnded() && lease.resources().containsAll(resources);
+        return !isEnded() && purpose.names().containsAll(resources);
     }
 
     boolean touches(List<String> resources) {
-        return !isEnded() && lease.resources().stream().anyMatch(resources::contains);
+        return !isEnded() && purpose.names().stream().anyMatch(resources::contains);
     }
 
-    void heldBy(Function<Exchange, String> description) {
+    void heldBy(Function<Exchange, String> description, @Nullable String route) {
         holder = description;
+        routeId = route;
+    }
+
+    Optional<String> route() {
+        return Optional.ofNullable(routeId);
     }
 
     String describeHolder(Exchange asking) {
@@ -105,6 +119,17 @@ final class ExchangeLock {
 
     boolean isWithinMinHold() {
         return !terms.minHold().toCompletableFuture().isDone();
+    }
+
+    /** Ends the lock with its exchange. */
+    void complete(Exchange exchange) {
+        try {
+            purpose.ending().completed(exchange, isLost() && (lossReported || LockPurpose.hasFailed(exchange)));
+        } finally {
+            if (purpose.kind() != LockPurpose.Kind.GUARD) {
+                release();
+            }
+        }
     }
 
     /** Releases the lock in the background, unless it has ended. */
@@ -121,15 +146,21 @@ final class ExchangeLock {
 
     private CompletionStage<Release> end(Function<Lease, CompletionStage<Release>> release) {
         ended = true;
-        return terms.minHold().thenCompose(over -> release.apply(lease)).whenComplete(this::released);
+        return terms.minHold().thenCompose(over -> {
+            boolean isLossLogged = lease.loss().isPresent(); // the engine logs each loss that it notices
+            return release.apply(lease).whenComplete((result, failure) -> released(result, failure, isLossLogged));
+        });
     }
 
-    private void released(@Nullable Release result, @Nullable Throwable failure) {
+    private void released(@Nullable Release result, @Nullable Throwable failure, boolean isLossLogged) {
         onReleased.run();
         if (failure != null) {
-            LOG.warn("Lock {} could not be released and will expire: {}", lease.resources(), failure.getMessage());
-        } else if (result == Release.EXPIRED || result == Release.TAKEN_OVER) {
-            LOG.warn("Lock {} was lost before it was released: {}", lease.resources(), result);
+            LOG.warn(
+                    "Lock {} could not be released and will expire: {}",
+                    ResourceNames.printable(lease.resources()),
+                    failure.getMessage());
+        } else if (!isLossLogged && (result == Release.EXPIRED || result == Release.TAKEN_OVER)) {
+            LOG.warn("Lock {} was lost before it was released: {}", ResourceNames.printable(lease.resources()), result);
         }
     }
 
@@ -156,6 +187,7 @@ final class ExchangeLock {
             }
             return Optional.empty();
         } catch (LeaseLostException lost) {
+            lossReported = true;
             return Optional.of(lost);
         }
     }

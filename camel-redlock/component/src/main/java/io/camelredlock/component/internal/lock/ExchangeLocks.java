@@ -50,7 +50,8 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
         if (!lock.isManual()) {
             lock.entries().enter(LockEntry.of(exchange));
         }
-        lock.heldBy(keep(lock, exchange)::describe);
+        String route = LockEntry.of(exchange).routeId();
+        lock.heldBy(keep(lock, exchange)::describe, route.isEmpty() ? exchange.getFromRouteId() : route);
     }
 
     /** Re-enters a lock that the exchange holds or was passed. */
@@ -235,7 +236,7 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
     /** Ended locks stay in the list, so that running copies can see that they are unprotected. */
     @Override
     public void onDone(Exchange exchange) {
-        held.stream().filter(lock -> !lock.isManual()).forEach(ExchangeLock::release);
+        held.stream().filter(lock -> !lock.isManual()).forEach(lock -> lock.complete(exchange));
         forgetEnded(exchange);
     }
 

@@ -29,6 +29,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     /** Ends the lease in this process and puts the hand-over string into the message. */
     StepResult.Pending handOver(LockCall call, Exchange exchange) throws LockNotHeldException {
         ExchangeLock lock = ExchangeLocks.require(call.resources(), exchange, locks);
+        LockRules.refuseHandover(lock);
         LockRules.refusePart(call.resources(), lock);
         Duration ttl = Objects.requireNonNullElse(call.handoverTtl(), call.ttl(locks.redlock()));
         CompletionStage<String> handing = lock.handOver(ttl);
@@ -98,8 +99,9 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     private StepResult adopted(LockCall call, @Nullable Lease lease, @Nullable Throwable failure) {
         return exchange -> {
             if (lease != null) {
-                ExchangeLocks.add(locks.register(lease, settings), exchange);
-                ResultHeaders.acquired(exchange, call.resources(), lease);
+                ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), settings);
+                ExchangeLocks.add(lock, exchange);
+                ResultHeaders.acquired(exchange, call.resources(), lock);
                 return;
             }
             ResultHeaders.notAcquired(exchange, call.resources());

@@ -4,12 +4,13 @@ package io.camelredlock.component.internal.lock;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of one step: the endpoint's options with the exchange's overrides. */
-record LockCall(
+public record LockCall(
         RedlockOperation operation,
         List<String> resources,
         @Nullable Duration ttl,
@@ -31,12 +32,14 @@ record LockCall(
     }
 
     /** Requests a lease that the engine extends until maxHold. */
-    LeaseRequest request(Redlock redlock, LockSettings settings) {
+    public LeaseRequest request(Redlock redlock, LockSettings settings) {
         LeaseRequest request = redlock.request(resources.toArray(String[]::new))
                 .autoExtend(true)
                 .maxHold(Duration.ofMillis(settings.getMaxHold()));
         if (operation == RedlockOperation.tryAcquire) {
             request = request.timeout(Duration.ZERO);
+        } else if (operation == RedlockOperation.oncePerTick) {
+            request = request.timeout(LeaseRequest.FOREVER).retryCount(RedlockOptions.UNLIMITED);
         }
         request = timeout == null ? request : request.timeout(timeout);
         return ttl == null ? request : request.ttl(ttl);

@@ -15,11 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the operations of a step. Never blocks; only the returned result changes the exchange. */
-record LockOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
+public record LockOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
     /**
      * Starts the operation.
@@ -27,6 +28,7 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
      * @throws IllegalArgumentException if the call is invalid, before any traffic
      */
     StepResult.Pending begin(LockCall call, Exchange exchange) throws LockNotHeldException {
+        LockRules.checkPermits(settings, call.operation());
         return switch (call.operation()) {
             case acquire, tryAcquire -> acquire(call, exchange);
             case extend -> extend(call, exchange);
@@ -34,6 +36,7 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
             case status -> status(call, exchange);
             case handover -> new HandoverOperations(locks, settings, resultThreads).handOver(call, exchange);
             case adopt -> new HandoverOperations(locks, settings, resultThreads).adopt(call, exchange);
+            case oncePerTick -> throw LockRules.tickByHeader();
         };
     }
 
@@ -41,27 +44,50 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
     StepResult.Pending acquire(LockCall call, Exchange exchange) {
         LeaseRequest request = call.request(locks.redlock(), settings);
         locks.redlock().check(request);
+        return reenter(call, exchange).orElseGet(() -> await(call, request));
+    }
+
+    /**
+     * Re-enters a lock that the exchange holds. Empty if the exchange has to acquire it.
+     *
+     * @throws IllegalArgumentException if the exchange cannot acquire it
+     */
+    public Optional<StepResult.Pending> reenter(LockCall call, Exchange exchange) {
         Optional<ExchangeLock> existing =
                 ExchangeLocks.find(call.resources(), exchange, locks).filter(lock -> !lock.isLost());
-        if (existing.isPresent()) {
-            return done(again -> {
-                ExchangeLocks.enter(existing.get(), again);
-                ResultHeaders.acquired(again, call.resources(), existing.get().lease());
-            });
+        if (existing.isEmpty()) {
+            refuseWaitingForItself(call.resources(), exchange);
+            LockRules.refuseScopeOfOneCall(settings, exchange);
+            return Optional.empty();
         }
-        refuseWaitingForItself(call.resources(), exchange);
-        LockRules.refuseScopeOfOneCall(settings, exchange);
-        CompletableFuture<Optional<Lease>> acquiring = locks.acquire(request, resultThreads);
-        CompletionStage<StepResult> result = acquiring.handle(
-                (lease, failure) -> acquired(call, failure == null ? lease : Optional.empty(), failure));
+        LockRules.refuseReentry(call, existing.get());
+        return Optional.of(done(again -> {
+            ExchangeLocks.enter(existing.get(), again);
+            ResultHeaders.acquired(again, call.resources(), existing.get());
+        }));
+    }
+
+    private StepResult.Pending await(LockCall call, LeaseRequest request) {
+        AtomicReference<String> holder = new AtomicReference<>();
+        CompletableFuture<Optional<Lease>> acquiring = hasPermits()
+                ? locks.acquirePermit(request, settings.getPermits(), resultThreads)
+                : locks.acquire(request, resultThreads, holder::set);
+        CompletionStage<StepResult> result = acquiring.handle((lease, failure) ->
+                acquired(call, failure == null ? lease : Optional.empty(), failure, Optional.ofNullable(holder.get())));
         return new StepResult.Pending(result, () -> giveUp(acquiring));
     }
 
-    private StepResult acquired(LockCall call, Optional<Lease> lease, @Nullable Throwable failure) {
+    private boolean hasPermits() {
+        return settings.getPermits() > 1;
+    }
+
+    private StepResult acquired(
+            LockCall call, Optional<Lease> lease, @Nullable Throwable failure, Optional<String> holder) {
         return exchange -> {
             if (lease.isPresent()) {
-                ExchangeLocks.add(locks.register(lease.get(), settings), exchange);
-                ResultHeaders.acquired(exchange, call.resources(), lease.get());
+                LockPurpose purpose =
+                        hasPermits() ? LockPurpose.permit(call.resources()) : LockPurpose.lock(lease.get());
+                locks.hold(exchange, lease.get(), purpose, settings);
                 return;
             }
             ResultHeaders.notAcquired(exchange, call.resources());
@@ -71,25 +97,29 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
                         : AsyncStep.cause(failure);
             }
             if (settings.isFailIfNotAcquired()) {
-                throw new LockNotAcquiredException(call.resources(), locks.holderOf(call.resources(), exchange));
+                throw hasPermits()
+                        ? new LockNotAcquiredException(call.resources().get(0), settings.getPermits())
+                        : new LockNotAcquiredException(
+                                call.resources(), locks.holderOf(call.resources(), exchange), holder);
             }
         };
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failed acquisition has nothing to release
-    private static void giveUp(CompletableFuture<Optional<Lease>> acquiring) {
+    public static void giveUp(CompletableFuture<Optional<Lease>> acquiring) {
         if (!acquiring.cancel(true)) {
             acquiring.thenAccept(lease -> lease.ifPresent(ComponentLocks::releaseUnused)); // too late to cancel
         }
     }
 
     private StepResult.Pending extend(LockCall call, Exchange exchange) throws LockNotHeldException {
-        Lease lease = ExchangeLocks.require(call.resources(), exchange, locks).lease();
+        ExchangeLock lock = ExchangeLocks.require(call.resources(), exchange, locks);
+        Lease lease = lock.lease();
         Duration added = call.extendBy();
         Duration ttl = call.ttl(locks.redlock());
         CompletionStage<Duration> extending = added != null ? lease.extendByAsync(added) : lease.extendAsync(ttl);
         return new StepResult.Pending(extending.thenApplyAsync(
-                left -> extended -> ResultHeaders.held(extended, call.resources(), lease), resultThreads));
+                left -> extended -> ResultHeaders.held(extended, call.resources(), lock), resultThreads));
     }
 
     private StepResult.Pending release(LockCall call, Exchange exchange) throws LockNotHeldException {
@@ -99,6 +129,7 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
         }
         ExchangeLock lock = found.isPresent() ? found.get() : ExchangeLocks.require(call.resources(), exchange, locks);
         if (lock.entries().count() <= 1) {
+            LockRules.refuseRelease(lock);
             LockRules.refusePart(call.resources(), lock);
         }
         if (exchange.isTransacted() && !lock.isManual()) {
@@ -121,12 +152,11 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
         if (call.resources().size() > 1) {
             throw new IllegalArgumentException("status takes one resource, not " + call.resources());
         }
-        Optional<Lease> lease =
-                ExchangeLocks.find(call.resources(), exchange, locks).map(ExchangeLock::lease);
+        Optional<ExchangeLock> lock = ExchangeLocks.find(call.resources(), exchange, locks);
         return new StepResult.Pending(locks.redlock()
                 .inspectAsync(call.resources().get(0))
                 .thenApplyAsync(
-                        holder -> seen -> ResultHeaders.status(seen, call.resources(), lease, holder), resultThreads));
+                        holder -> seen -> ResultHeaders.status(seen, call.resources(), lock, holder), resultThreads));
     }
 
     private static StepResult.Pending done(StepResult result) {
@@ -137,13 +167,13 @@ record LockOperations(ComponentLocks locks, LockSettings settings, Executor resu
         for (ExchangeLock lock : ExchangeLocks.ownedBy(exchange)) {
             if (conflicts(lock, resources)) {
                 throw new IllegalArgumentException("the exchange holds "
-                        + lock.lease().resources() + " already and would wait for itself to acquire " + resources);
+                        + lock.purpose().names() + " already and would wait for itself to acquire " + resources);
             }
         }
         for (ExchangeLock lock : ExchangeLocks.ofWaitingParent(exchange)) {
             if (conflicts(lock, resources)) {
                 throw new IllegalArgumentException("the exchange that holds "
-                        + lock.lease().resources() + " waits for this copy of it, which therefore cannot acquire "
+                        + lock.purpose().names() + " waits for this copy of it, which therefore cannot acquire "
                         + resources + ": acquire only once, before the copy is made");
             }
         }

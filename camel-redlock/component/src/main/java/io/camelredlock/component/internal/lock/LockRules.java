@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.RedlockScope;
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.recipes.Permits;
 import java.time.Duration;
 import java.util.List;
 import org.apache.camel.Endpoint;
@@ -12,7 +17,10 @@ import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects options and uses of a lock that cannot work. */
-final class LockRules {
+public final class LockRules {
+
+    private static final List<RedlockOperation> WITH_PERMITS = List.of(
+            RedlockOperation.acquire, RedlockOperation.tryAcquire, RedlockOperation.extend, RedlockOperation.release);
 
     private LockRules() {}
 
@@ -26,10 +34,88 @@ final class LockRules {
             throw new IllegalArgumentException("minHold " + settings.getMinHold() + " ms must be between 0 and maxHold "
                     + settings.getMaxHold() + " ms");
         }
-        redlock.check(LockCall.acquire(List.of("any"), settings).request(redlock, settings));
+        new Permits(redlock, settings.getPermits())
+                .check(LockCall.acquire(List.of("any"), settings).request(redlock, settings));
+        if (settings.getPermits() > 1 && isSplit(settings)) {
+            throw new IllegalArgumentException(
+                    "permits cannot be combined with separator: a permit belongs to one name");
+        }
     }
 
-    static void checkHandoverTtl(@Nullable Long millis, Redlock redlock) {
+    /** Validates the options that only an endpoint has. */
+    static void checkEndpoint(RedlockEndpoint endpoint, Redlock redlock) {
+        check(endpoint, redlock);
+        checkPermits(endpoint, endpoint.getOperation());
+        LeaseRequest request = redlock.request(ResourceNames.of(endpoint.getResource(), endpoint.getSeparator())
+                .toArray(String[]::new));
+        redlock.check(request);
+        if (endpoint.getPermits() > 1) {
+            new Permits(redlock, endpoint.getPermits()).check(request);
+        }
+        checkHandoverTtl(endpoint.getHandoverTtl(), redlock);
+        if (endpoint.getOperation() == RedlockOperation.oncePerTick) {
+            checkTick(endpoint);
+        } else if (endpoint.getPeriod() != null) {
+            throw new IllegalArgumentException("period needs operation=oncePerTick, not " + endpoint.getOperation());
+        }
+    }
+
+    static void checkPermits(LockSettings settings, RedlockOperation operation) {
+        if (settings.getPermits() > 1 && !WITH_PERMITS.contains(operation)) {
+            throw new IllegalArgumentException(
+                    "permits cannot be combined with operation=" + operation + ", only with " + WITH_PERMITS);
+        }
+    }
+
+    private static void checkTick(RedlockEndpoint endpoint) {
+        if (endpoint.getPeriod() != null && endpoint.getPeriod() <= 0) {
+            throw new IllegalArgumentException("period must be at least 1 ms, but is " + endpoint.getPeriod() + " ms");
+        }
+        if (isSplit(endpoint)) {
+            throw new IllegalArgumentException(
+                    "operation=oncePerTick cannot be combined with separator: a schedule has one name");
+        }
+        if (endpoint.getScope() == RedlockScope.manual) {
+            throw new IllegalArgumentException(
+                    "operation=oncePerTick cannot be combined with scope=manual: a tick ends with its exchange");
+        }
+    }
+
+    private static boolean isSplit(LockSettings settings) {
+        return settings.getSeparator() != null && !settings.getSeparator().isEmpty();
+    }
+
+    /** The defaults and the checks of oncePerTick are those of its endpoint. */
+    public static IllegalArgumentException tickByHeader() {
+        return new IllegalArgumentException("header " + RedlockConstants.OVERRIDE_OPERATION
+                + " cannot switch to or from oncePerTick: set the operation in the URI");
+    }
+
+    /** An exchange that holds the plain lock would run the tick without asking whether it has finished. */
+    static void refuseReentry(LockCall call, ExchangeLock lock) {
+        if (call.operation() == RedlockOperation.oncePerTick && lock.purpose().kind() != LockPurpose.Kind.TICK) {
+            throw new IllegalArgumentException("the exchange holds " + call.resources()
+                    + " already: remove that step, because oncePerTick acquires the lock itself");
+        }
+    }
+
+    /** Another member would get the lock before the tick is marked, and run the tick again. */
+    static void refuseRelease(ExchangeLock lock) {
+        if (lock.purpose().kind() == LockPurpose.Kind.TICK) {
+            throw new IllegalArgumentException("the lock " + lock.purpose().names()
+                    + " of oncePerTick ends with its exchange, and cannot be released or handed over");
+        }
+    }
+
+    static void refuseHandover(ExchangeLock lock) {
+        refuseRelease(lock);
+        if (lock.purpose().kind() == LockPurpose.Kind.PERMIT) {
+            throw new IllegalArgumentException("permits cannot be handed over: release "
+                    + lock.purpose().names() + ", and let the other process acquire a permit");
+        }
+    }
+
+    private static void checkHandoverTtl(@Nullable Long millis, Redlock redlock) {
         if (millis == null) {
             return;
         }
@@ -42,7 +128,7 @@ final class LockRules {
 
     /** Resources that were locked together form one lease, which cannot be split. */
     static void refusePart(List<String> resources, ExchangeLock lock) {
-        List<String> held = lock.lease().resources();
+        List<String> held = lock.purpose().names();
         if (!resources.containsAll(held)) {
             throw new IllegalArgumentException("the exchange has locked " + held + " together, and"
                     + " can only release them together: name them all instead of " + resources

@@ -11,6 +11,8 @@ public interface LockSettings {
     @Nullable
     String getSeparator();
 
+    int getPermits();
+
     /** Null selects the ttl of the engine. */
     @Nullable
     Long getTtl();

@@ -3,14 +3,12 @@ package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockEndpoint;
-import io.camelredlock.core.Redlock;
-import java.util.List;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.DefaultAsyncProducer;
 
 /** Runs the steps of one endpoint. Blocks the route's thread only for synchronous or transacted exchanges. */
-public final class RedlockProducer extends DefaultAsyncProducer {
+public class RedlockProducer extends DefaultAsyncProducer {
 
     private final RedlockEndpoint endpoint;
     private final ComponentLocks locks;
@@ -25,11 +23,7 @@ public final class RedlockProducer extends DefaultAsyncProducer {
     @Override
     protected void doStart() throws Exception {
         super.doStart();
-        Redlock redlock = locks.redlock();
-        LockRules.check(endpoint, redlock);
-        List<String> names = ResourceNames.of(endpoint.getResource(), endpoint.getSeparator());
-        redlock.check(redlock.request(names.toArray(String[]::new)));
-        LockRules.checkHandoverTtl(endpoint.getHandoverTtl(), redlock);
+        LockRules.checkEndpoint(endpoint, locks.redlock());
     }
 
     @Override
@@ -38,11 +32,17 @@ public final class RedlockProducer extends DefaultAsyncProducer {
         try {
             LockCall call = OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint);
             LockOperations operations = new LockOperations(locks, endpoint, locks.resultThreads(synchronous));
-            return AsyncStep.resume(operations.begin(call, exchange), exchange, synchronous, callback);
+            return AsyncStep.resume(begin(operations, call, exchange), exchange, synchronous, callback);
         } catch (LockNotHeldException | RuntimeException refused) {
             exchange.setException(refused);
             callback.done(true);
             return true;
         }
+    }
+
+    /** Starts the operation. */
+    protected StepResult.Pending begin(LockOperations operations, LockCall call, Exchange exchange)
+            throws LockNotHeldException {
+        return operations.begin(call, exchange);
     }
 }

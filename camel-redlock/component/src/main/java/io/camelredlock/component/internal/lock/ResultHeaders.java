@@ -10,21 +10,21 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 
 /** Writes the result of a step to headers, after removing the results of earlier steps. */
-final class ResultHeaders {
+public final class ResultHeaders {
 
     private ResultHeaders() {}
 
-    static void acquired(Exchange exchange, List<String> resources, Lease lease) {
-        held(exchange, resources, lease);
+    static void acquired(Exchange exchange, List<String> resources, ExchangeLock lock) {
+        held(exchange, resources, lock);
         exchange.getMessage().setHeader(RedlockConstants.ACQUIRED, true);
     }
 
-    static void notAcquired(Exchange exchange, List<String> resources) {
+    public static void notAcquired(Exchange exchange, List<String> resources) {
         begin(exchange, resources).setHeader(RedlockConstants.ACQUIRED, false);
     }
 
-    static void held(Exchange exchange, List<String> resources, Lease lease) {
-        addLease(begin(exchange, resources), lease);
+    static void held(Exchange exchange, List<String> resources, ExchangeLock lock) {
+        addLease(begin(exchange, resources), lock);
     }
 
     static void released(Exchange exchange, List<String> resources, String what) {
@@ -35,11 +35,13 @@ final class ResultHeaders {
         begin(exchange, resources);
     }
 
-    static void status(Exchange exchange, List<String> resources, Optional<Lease> lease, Optional<Holder> holder) {
+    static void status(
+            Exchange exchange, List<String> resources, Optional<ExchangeLock> lock, Optional<Holder> holder) {
         Message message = begin(exchange, resources);
         message.setHeader(
-                RedlockConstants.ACQUIRED, lease.filter(Lease::isValid).isPresent());
-        lease.ifPresent(own -> addLease(message, own));
+                RedlockConstants.ACQUIRED,
+                lock.filter(own -> own.lease().isValid()).isPresent());
+        lock.ifPresent(own -> addLease(message, own));
         holder.ifPresent(other -> message.setHeader(RedlockConstants.HOLDER, other.memberId()));
     }
 
@@ -54,8 +56,14 @@ final class ResultHeaders {
         return message;
     }
 
-    private static void addLease(Message message, Lease lease) {
-        message.setHeader(RedlockConstants.REMAINING, lease.remaining().toMillis());
+    private static void addLease(Message message, ExchangeLock lock) {
+        message.setHeader(RedlockConstants.REMAINING, lock.lease().remaining().toMillis());
+        if (lock.purpose().kind() != LockPurpose.Kind.PERMIT) { // tokens of different permits have no order
+            addFencingToken(message, lock.lease());
+        }
+    }
+
+    static void addFencingToken(Message message, Lease lease) {
         fencingToken(lease).ifPresent(token -> message.setHeader(RedlockConstants.FENCING_TOKEN, token));
     }
 

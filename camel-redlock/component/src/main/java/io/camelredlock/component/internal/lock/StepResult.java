@@ -6,7 +6,7 @@ import org.apache.camel.Exchange;
 
 /** The result of a step. Only the thread that resumes the exchange applies it. */
 @FunctionalInterface
-interface StepResult {
+public interface StepResult {
 
     void applyTo(Exchange exchange) throws Exception;
 
@@ -17,7 +17,7 @@ interface StepResult {
      */
     record Pending(CompletionStage<StepResult> stage, Runnable cancel) {
 
-        Pending(CompletionStage<StepResult> stage) {
+        public Pending(CompletionStage<StepResult> stage) {
             this(stage, () -> {});
         }
     }

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.recipe;
+
+import io.camelredlock.component.internal.lock.ResourceNames;
+import java.time.Instant;
+import org.apache.camel.Message;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the tick of a message, in milliseconds since 1970. */
+final class TickTime {
+
+    private static final String HEADER = "scheduledFireTime";
+
+    /** Quartz fires up to 2 ms early. Such a tick must not fall into the previous slot, which has finished. */
+    private static final long EARLY_MILLIS = 20;
+
+    private TickTime() {}
+
+    static long of(Message message, String name, @Nullable Long period, long now) {
+        if (period != null) {
+            return (now + Math.min(EARLY_MILLIS, period / 10)) / period * period;
+        }
+        Object header = message.getHeader(HEADER);
+        Long time = header instanceof Instant instant
+                ? Long.valueOf(instant.toEpochMilli())
+                : message.getExchange().getContext().getTypeConverter().tryConvertTo(Long.class, header);
+        if (time == null || time < 0) {
+            throw new IllegalArgumentException(ResourceNames.printable("oncePerTick cannot tell the tick of '" + name
+                    + "': the header " + HEADER + (header == null ? " is missing" : " is no time, but " + header)
+                    + ". Only quartz: and cron: on Quartz set it. For timer:, scheduler: and Spring's cron, set the"
+                    + " option period, such as period=1h"));
+        }
+        return time;
+    }
+}

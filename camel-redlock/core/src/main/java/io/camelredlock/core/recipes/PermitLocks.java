@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Acquires the locks behind permits, and remembers which of them this process holds or is trying. Thread-safe. */
+final class PermitLocks {
+
+    private static final int FIRST_SWEEP = 64;
+
+    private final Redlock redlock;
+    private final Map<List<Resource>, Lease> held = new HashMap<>();
+    private final Map<List<Resource>, Integer> chosen = new HashMap<>();
+    private int sweepAt = FIRST_SWEEP;
+
+    PermitLocks(Redlock redlock) {
+        this.redlock = redlock;
+    }
+
+    /**
+     * Chooses a random permit that this process does not hold, and if possible one that no other caller is trying. The
+     * caller must then {@link #acquire} it.
+     */
+    synchronized Optional<LeaseRequest> choose(List<LeaseRequest> permits) {
+        List<LeaseRequest> open = permits.stream().filter(this::isNotHeld).toList();
+        List<LeaseRequest> idle = open.stream()
+                .filter(permit -> !chosen.containsKey(permit.resources()))
+                .toList();
+        List<LeaseRequest> best = idle.isEmpty() ? open : idle;
+        if (best.isEmpty()) {
+            return Optional.empty();
+        }
+        LeaseRequest permit = best.get(ThreadLocalRandom.current().nextInt(best.size()));
+        chosen.merge(permit.resources(), 1, Integer::sum);
+        return Optional.of(permit);
+    }
+
+    private boolean isNotHeld(LeaseRequest permit) {
+        Lease lease = held.get(permit.resources());
+        return lease == null || !lease.isValid();
+    }
+
+    /** Tries a chosen permit. The future completes on a thread of the engine. */
+    CompletableFuture<Optional<Lease>> acquire(LeaseRequest permit) {
+        return acquire(permit, () -> tried(permit));
+    }
+
+    /** Waits for a permit without having chosen it. The future completes on a thread of the engine. */
+    CompletableFuture<Optional<Lease>> await(LeaseRequest permit) {
+        return acquire(permit.timeout(LeaseRequest.FOREVER).retryCount(RedlockOptions.UNLIMITED), () -> {});
+    }
+
+    /** Records the outcome before the caller learns it, because the caller may ask for the next permit at once. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller handles the failure
+    private CompletableFuture<Optional<Lease>> acquire(LeaseRequest permit, Runnable whenEnded) {
+        CompletableFuture<Optional<Lease>> acquisition = redlock.acquireAsync(permit, Runnable::run);
+        CompletableFuture<Optional<Lease>> recorded = new CompletableFuture<>();
+        recorded.whenComplete((lease, failure) -> acquisition.cancel(true));
+        acquisition.whenComplete((lease, failure) -> {
+            Optional<Lease> won = failure == null ? lease : Optional.empty();
+            won.ifPresent(granted -> hold(permit, granted));
+            whenEnded.run();
+            if (failure != null) {
+                recorded.completeExceptionally(failure);
+            } else if (!recorded.complete(won)) {
+                won.ifPresent(Lease::releaseAsync);
+            }
+        });
+        return recorded;
+    }
+
+    private synchronized void tried(LeaseRequest permit) {
+        chosen.computeIfPresent(permit.resources(), (name, callers) -> callers == 1 ? null : callers - 1);
+    }
+
+    /** A lease does not announce its release, so the ended ones are removed whenever the map has doubled. */
+    private synchronized void hold(LeaseRequest permit, Lease lease) {
+        held.put(permit.resources(), lease);
+        if (held.size() >= sweepAt) {
+            held.values().removeIf(other -> !other.isValid());
+            sweepAt = Math.max(FIRST_SWEEP, 2 * held.size());
+        }
+    }
+}
