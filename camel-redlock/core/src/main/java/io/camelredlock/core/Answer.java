@@ -7,7 +7,7 @@ import java.util.List;
  * One node's answer to one command.
  *
  * @param outcome the kind of answer
- * @param fences for GRANTED and OK, the fencing counter of each resource; otherwise empty
+ * @param fences for GRANTED and OK, the fencing counter of each resource; otherwise empty, unless the {@link Verb} says so
  * @param present for HELD, the grant that blocks; for {@link Verb#FORCE}, the removed grant
  * @param reason for LOST, INELIGIBLE and FAILED, the cause, worded for operators; otherwise empty
  * @param evidence the state of the node's data and clock

@@ -21,8 +21,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One member's part in the leader election of a namespace. The member leads while it holds the lease.
@@ -32,8 +30,6 @@ import org.slf4j.LoggerFactory;
  * of it. No method blocks or throws because of Redis. Thread-safe.
  */
 public final class LeaderElection {
-
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
     private enum Mode {
         STOPPED,
@@ -170,13 +166,22 @@ public final class LeaderElection {
      */
     public <T> T runIfLeader(Duration minRemaining, Callable<T> work) throws Exception {
         OptionRules.atLeast("minRemaining", minRemaining, Duration.ZERO);
-        ValidityTooShortException.check("leadership of '" + namespace + "'", remaining(), minRemaining);
+        ValidityTooShortException.check(Resource.leadership(namespace).toString(), remaining(), minRemaining);
         return work.call();
     }
 
     /** Returns the last known leader, or empty. It does not contact Redis. */
     public Optional<String> leader() {
         return isLeader() ? Optional.of(memberId()) : knownLeader.get();
+    }
+
+    /**
+     * Returns how long {@link #leader} has led, without contacting Redis. A follower counts from when it first saw that leader;
+     * {@link Admin#holder} asks the nodes for the true start.
+     */
+    public Optional<Duration> leaderAge() {
+        LeadershipTerm now = term;
+        return now != null && now.isLeading() ? Optional.of(now.age()) : knownLeader.age();
     }
 
     private void enter(Mode wanted) {
@@ -216,7 +221,7 @@ public final class LeaderElection {
     private void release(@Nullable LeadershipTerm last, CompletableFuture<Void> left) {
         if (last != null && leaving == last) { // else nothing is held, or it was resumed meanwhile
             leaving = null;
-            released = last.release();
+            released = last.resign();
         }
         released.whenComplete((done, never) -> left.complete(null)); // possibly from an earlier stop
     }
@@ -269,16 +274,12 @@ public final class LeaderElection {
         }
     }
 
-    /** Handles the involuntary end of a term. */
+    /** Handles the involuntary end of a term. Its lease has logged the loss. */
     private void ended(LeadershipTerm over, Loss loss) {
         if (leaving == over) {
             leaving = null;
-            if (loss.reason() != Loss.Reason.RELEASED) { // a closing engine releases all leases
-                LOG.warn("Leadership of '{}' lost while its work drained: {}", namespace, loss);
-            }
         } else if (term == over) {
             term = null;
-            LOG.info("Not leader of '{}' any more: {}", namespace, loss);
             events.ended(this, loss);
             restartLater();
         } else if (term == null && !campaign.isRunning()) {

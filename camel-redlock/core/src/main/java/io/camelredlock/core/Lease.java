@@ -2,6 +2,7 @@
 package io.camelredlock.core;
 
 import io.camelredlock.core.internal.config.OptionRules;
+import io.camelredlock.core.internal.config.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,7 @@ public interface Lease extends AutoCloseable {
         if (loss.isPresent()) {
             throw new LeaseLostException(resources(), loss.get());
         }
-        ValidityTooShortException.check("lease on " + resources(), remaining(), minRemaining);
+        ValidityTooShortException.check("lease on " + Printable.of(resources()), remaining(), minRemaining);
         return work.call();
     }
 

@@ -34,8 +34,12 @@ public record Loss(Reason reason, String detail, List<Vote> votes) {
         votes = List.copyOf(votes);
     }
 
+    /** Describes the loss for logs. It leaves out the name {@code TAKEN_OVER}, which misleads after a restart of Redis. */
     @Override
     public String toString() {
+        if (reason == Reason.TAKEN_OVER && !detail.isEmpty()) {
+            return detail;
+        }
         return reason + (detail.isEmpty() ? "" : " (" + detail + ")");
     }
 }

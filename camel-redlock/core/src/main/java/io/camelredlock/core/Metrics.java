@@ -6,8 +6,7 @@ package io.camelredlock.core;
  *
  * <p>The engine calls them concurrently on its own threads, so they must be thread-safe and fast. It logs the first
  * exception and ignores the rest. For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()},
- * {@link Redlock#takeoverDelay()} and {@link
- * LeaderElection#isLeader()}.
+ * {@link Redlock#takeoverDelay()}, {@link Admin#leases()} and {@link LeaderElection#isLeader()}.
  */
 public interface Metrics {
 
@@ -23,6 +22,34 @@ public interface Metrics {
         /** Too many nodes failed, were silent or were ineligible. */
         NO_QUORUM
     }
+
+    /** How the wait for a lock ended. */
+    enum Wait {
+        /** The caller got the lease. */
+        ACQUIRED,
+        /** Somebody else held the lock, and the caller did not want to wait. */
+        BUSY,
+        /** Somebody else held the lock until the timeout or the retries were used up. */
+        TIMED_OUT,
+        /** The caller got an exception, for example because too few nodes answered. */
+        FAILED,
+        /** The caller cancelled or was interrupted, or the engine closed. */
+        CANCELLED
+    }
+
+    /**
+     * An acquisition of a lock has ended. Elections and the leases of {@link Marks} do not count.
+     *
+     * @param nanos from the call to the result, including any takeover wait
+     */
+    default void lockWait(Wait result, long nanos) {}
+
+    /**
+     * The lease on a lock has ended in any way. Elections and the leases of {@link Marks} do not count.
+     *
+     * @param nanos how long this engine held it
+     */
+    default void lockHeld(long nanos) {}
 
     /**
      * The votes decided a round. An extension of a lease is a round with {@link Verb#EXTEND}.

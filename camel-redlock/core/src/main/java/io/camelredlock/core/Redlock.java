@@ -10,7 +10,6 @@ import io.camelredlock.core.internal.acquire.ThreadLock;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.election.ElectionEvents;
 import io.camelredlock.core.internal.lease.Handover;
-import io.camelredlock.core.internal.lease.LeaseSignal;
 import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.lease.Losses;
 import io.camelredlock.core.internal.listener.UserCallbacks;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -168,16 +166,7 @@ public final class Redlock implements AutoCloseable {
      * @throws Exception if the work throws
      */
     public <T> Optional<T> use(LeaseRequest request, Work<T> work) throws Exception {
-        Optional<Lease> acquired = acquire(request.autoExtend(true));
-        if (acquired.isEmpty()) {
-            return Optional.empty();
-        }
-        try (Lease lease = acquired.get()) {
-            AbortSignal signal = new LeaseSignal(lease);
-            T result = work.run(lease, signal);
-            signal.throwIfAborted();
-            return Optional.of(Objects.requireNonNull(result, "the work was done and returned null: return a value"));
-        }
+        return acquisitions.use(request, work);
     }
 
     /**
@@ -208,6 +197,11 @@ public final class Redlock implements AutoCloseable {
      */
     public Marks marks(String name, Duration retention) {
         return new Marks(new MarkRounds(group, retention), retries, callbacks, name, Duration.ZERO);
+    }
+
+    /** Returns the operator's view of the locks. */
+    public Admin admin() {
+        return new Admin(group, leases, registry);
     }
 
     /** Returns the number of held leases, including those of leaders. */

@@ -23,7 +23,7 @@ public enum Verb {
     RELEASE,
     /** Like {@link #RELEASE}, but for a failed attempt: it notifies nobody. */
     UNDO,
-    /** Reads the holder: HELD with the identifier of the grant, or OK if the resource is free. */
+    /** Reads the holder: HELD with the identifier of the grant and the first counter, or OK if the resource is free. */
     INSPECT,
     /** Checks that the token owns the resources, and writes nothing: OK, or LOST. */
     VERIFY,
@@ -38,13 +38,18 @@ public enum Verb {
      */
     STAND,
     /** Does a {@link MarkAction} with the only resource. Only {@link Marks} sends it. */
-    MARK;
+    MARK,
+    /**
+     * Reads one page of the names of locks, from the cursor that is the only fence. The resource is the lock {@code *}.
+     * OK with the next cursor, 0 at the end, and the names as the ids of members. Only {@link Admin#locks} sends it.
+     */
+    LIST;
 
     /** Returns whether the verb deletes our keys, and so must reach the node even after a reconnect. */
     public boolean isRelease() {
         return switch (this) {
             case RELEASE, UNDO -> true;
-            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, INSPECT, VERIFY, FORCE, STAND, MARK -> false;
+            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, INSPECT, VERIFY, FORCE, STAND, MARK, LIST -> false;
         };
     }
 }

@@ -31,7 +31,8 @@ final class ArchitectureTest {
                     "mark",
                     "lease",
                     "acquire",
-                    "election"));
+                    "election",
+                    "admin"));
 
     @ArchTest
     static final ArchRule CORE_NEEDS_ONLY_THE_JDK_AND_A_LOGGER = classes()

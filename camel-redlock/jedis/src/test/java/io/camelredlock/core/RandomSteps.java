@@ -27,7 +27,7 @@ final class RandomSteps {
     private static final long CLOCK_STEP_MILLIS = 120_000;
 
     private static final Verb[] VERBS = Stream.of(Verb.values())
-            .filter(verb -> verb != Verb.STAND && verb != Verb.MARK)
+            .filter(verb -> verb != Verb.STAND && verb != Verb.MARK && verb != Verb.LIST)
             .toArray(Verb[]::new);
 
     private final ModelAndRedis both;

@@ -3,6 +3,7 @@ package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Metrics;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
@@ -64,6 +65,25 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
     /** After the loop has given up, the member that the last attempt found holding a resource. */
     Optional<String> holder() {
         return Optional.ofNullable(last).map(AttemptResult::holder).filter(member -> !member.isEmpty());
+    }
+
+    LeaseRequest request() {
+        return request;
+    }
+
+    /** Reports how long the acquisition took, when it ends. */
+    void measure(Metrics metrics) {
+        Guard.whenDone(
+                result,
+                (lease, failure) -> metrics.lockWait(
+                        ending(lease, failure), request.timeout().toNanos() - nanosLeft()));
+    }
+
+    private Metrics.Wait ending(Optional<HeldLease> lease, @Nullable Throwable failure) {
+        if (failure != null) {
+            return failure instanceof RedlockClosedException ? Metrics.Wait.CANCELLED : Metrics.Wait.FAILED;
+        }
+        return lease.isPresent() ? Metrics.Wait.ACQUIRED : isSingle() ? Metrics.Wait.BUSY : Metrics.Wait.TIMED_OUT;
     }
 
     void start() {

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Work;
 import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.Waiting;
+import io.camelredlock.core.internal.lease.LeaseSignal;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,6 +34,19 @@ public record Acquisitions(LockRegistry registry, UserCallbacks callbacks, Durat
             // rounds.
             Waiting.atMost(nodeTimeout.multipliedBy(4), acquisition.idle());
             throw interrupted;
+        }
+    }
+
+    public <T> Optional<T> use(LeaseRequest request, Work<T> work) throws Exception {
+        Optional<Lease> acquired = interruptibly(request.autoExtend(true));
+        if (acquired.isEmpty()) {
+            return Optional.empty();
+        }
+        try (Lease lease = acquired.get()) {
+            AbortSignal signal = new LeaseSignal(lease);
+            T result = work.run(lease, signal);
+            signal.throwIfAborted();
+            return Optional.of(Objects.requireNonNull(result, "the work was done and returned null: return a value"));
         }
     }
 

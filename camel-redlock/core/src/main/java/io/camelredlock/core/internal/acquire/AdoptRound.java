@@ -145,7 +145,7 @@ final class AdoptRound implements Round.Handler {
         return isGone()
                 ? new LeaseLostException(resources, loss(hadRival))
                 : QuorumFailure.of(
-                        "adoption of " + resources,
+                        "adoption of " + request.resources(),
                         nodes.quorum(),
                         grants.votes().list());
     }

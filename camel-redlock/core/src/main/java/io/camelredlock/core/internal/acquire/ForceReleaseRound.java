@@ -9,13 +9,16 @@ import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
+import io.camelredlock.core.internal.config.Printable;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +33,30 @@ public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
 
     public CompletableFuture<ForcedRelease> run() {
         nodes.check(resource);
-        return ask(Verb.INSPECT, List.of()).thenCompose(this::remove).thenApply(this::report);
+        return ask(Verb.INSPECT, List.of())
+                .thenCompose(inspected -> remove(inspected, grant -> true))
+                .thenApply(this::report);
+    }
+
+    /** Removes only the grants whose hashes the operator saw, and fails if another one holds the resource. */
+    public CompletableFuture<ForcedRelease> run(Predicate<String> wasSeen) {
+        nodes.check(resource);
+        return ask(Verb.INSPECT, List.of())
+                .thenCompose(inspected -> remove(refuseOthers(inspected, wasSeen), wasSeen))
+                .thenApply(removed -> report(refuseOthers(removed, wasSeen)));
+    }
+
+    private Votes refuseOthers(Votes votes, Predicate<String> wasSeen) {
+        BitSet others = new BitSet();
+        votes.each(
+                Vote.Kind.HELD,
+                (vote, node) ->
+                        others.set(node, !wasSeen.test(vote.answer().present().grant())));
+        if (nodes.quorum().isReachedBy(others)) {
+            throw new IllegalStateException(resource + " was not freed, because it is now held under another grant: "
+                    + votes.list() + ". Look up its holder again");
+        }
+        return votes;
     }
 
     private CompletableFuture<Votes> ask(Verb verb, List<Token> grants) {
@@ -39,15 +65,16 @@ public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
         return new Round(nodes, new InlineSerialExecutor(), new AllNodes(verb)).ask(node -> command);
     }
 
-    private CompletableFuture<Votes> remove(Votes inspected) {
-        if (inspected.nodes(Vote.Kind.HELD).isEmpty() || !isAnswered(inspected)) {
-            return CompletableFuture.completedFuture(inspected);
-        }
-        return ask(
-                Verb.FORCE,
-                distinct(inspected, Vote.Kind.HELD, Answer.Present::grant)
-                        .map(Token::new)
-                        .toList());
+    private CompletableFuture<Votes> remove(Votes inspected, Predicate<String> isMeant) {
+        List<Token> grants = distinct(inspected, Vote.Kind.HELD, Answer.Present::grant)
+                .filter(isMeant)
+                .map(Token::new)
+                .toList();
+        // A node that names no grant removes whatever it has.
+        boolean isAnyMeant = isMeant.test("") ? !inspected.nodes(Vote.Kind.HELD).isEmpty() : !grants.isEmpty();
+        return isAnyMeant && isAnswered(inspected)
+                ? ask(Verb.FORCE, grants)
+                : CompletableFuture.completedFuture(inspected);
     }
 
     private ForcedRelease report(Votes votes) {
@@ -60,7 +87,7 @@ public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
                     "{} released by force on {}: removed the grant of {}; {}",
                     resource,
                     nodes.options().memberId(),
-                    members.isEmpty() ? "an unnamed holder" : String.join(", ", members),
+                    members.isEmpty() ? "an unnamed holder" : Printable.of(String.join(", ", members)),
                     removed.votes());
         }
         if (!isAnswered(votes)) {

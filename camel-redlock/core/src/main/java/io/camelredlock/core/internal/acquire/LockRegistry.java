@@ -3,7 +3,9 @@ package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Metrics;
 import io.camelredlock.core.RedlockClosedException;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
@@ -12,6 +14,7 @@ import io.camelredlock.core.internal.lease.Leases;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.time.Alarm;
 import java.util.BitSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Starts the acquisitions and adoptions of an engine, and ends them when it closes. Thread-safe. */
 public final class LockRegistry {
@@ -48,9 +52,19 @@ public final class LockRegistry {
         return loops.size();
     }
 
+    public Map<Resource, Integer> waitersByResource() {
+        return loops.stream()
+                .flatMap(loop -> loop.request().resources().stream())
+                .collect(Collectors.toMap(resource -> resource, resource -> 1, Integer::sum));
+    }
+
     public AcquireLoop acquire(LeaseRequest request) {
         nodes.check(request);
-        return compete(request, result -> {});
+        AcquireLoop loop = compete(request, result -> {});
+        if (nodes.metrics() != Metrics.NONE && request.resources().get(0).space() == Resource.Space.LOCK) {
+            loop.measure(nodes.metrics());
+        }
+        return loop;
     }
 
     /** Starts to acquire, and shows the outcome of every attempt to the observer. */

@@ -2,6 +2,7 @@
 package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.Map;
@@ -74,9 +75,9 @@ public final class ThreadHolds {
     private static void abandon(Key key, Lease lease) {
         if (lease.isValid()) {
             LOG.warn(
-                    "Thread '{}' ended without unlocking '{}'. The engine no longer extends the lock; it is free in {} ms.",
+                    "Thread '{}' ended without unlocking {}. The engine no longer extends the lock; it is free in {} ms.",
                     key.thread().getName(),
-                    key.resource(),
+                    Resource.lock(key.resource()),
                     lease.remaining().toMillis());
             lease.abandon();
         }

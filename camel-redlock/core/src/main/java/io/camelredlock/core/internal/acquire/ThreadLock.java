@@ -102,7 +102,7 @@ public final class ThreadLock implements Lock {
     public void unlock() {
         ThreadHolds.Hold mine = holds.mine(resource);
         if (mine == null) {
-            throw new IllegalMonitorStateException("'" + resource + "' is not locked by this thread");
+            throw new IllegalMonitorStateException(Resource.lock(resource) + " is not locked by this thread");
         }
         holds.set(resource, mine.lease(), mine.count() - 1);
         if (mine.count() > 1) {

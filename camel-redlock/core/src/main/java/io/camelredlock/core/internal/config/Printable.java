@@ -7,7 +7,8 @@ public final class Printable {
     private Printable() {}
 
     /** Replaces control characters, line separators and invisible formatting by their Java escapes. */
-    public static String of(String text) {
+    public static String of(Object subject) {
+        String text = subject.toString();
         StringBuilder shown = new StringBuilder(text.length());
         for (char c : text.toCharArray()) {
             switch (Character.getType(c)) {

@@ -5,13 +5,14 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.acquire.AttemptResult;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.time.Timers;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers the leader that a quorum named, until its keys can have expired. Any thread may read it. */
 public final class LeaderCache {
 
-    private record Sighting(String member, long untilNanos) {}
+    private record Sighting(String member, long sinceNanos, long untilNanos) {}
 
     private final Timers timers;
     private final RedlockOptions options;
@@ -23,8 +24,16 @@ public final class LeaderCache {
     }
 
     public Optional<String> get() {
-        Sighting seen = sighting;
-        return seen == null || seen.untilNanos() - timers.now() <= 0 ? Optional.empty() : Optional.of(seen.member());
+        return current().map(Sighting::member);
+    }
+
+    /** How long ago this member first saw the present leader. */
+    public Optional<Duration> age() {
+        return current().map(seen -> Duration.ofNanos(timers.now() - seen.sinceNanos()));
+    }
+
+    private Optional<Sighting> current() {
+        return Optional.ofNullable(sighting).filter(seen -> seen.untilNanos() - timers.now() > 0);
     }
 
     public void clear() {
@@ -35,7 +44,10 @@ public final class LeaderCache {
     public void learn(AttemptResult result) {
         String member = result.holder();
         if (member != null && !member.isEmpty() && !member.equals(options.memberId())) {
-            sighting = new Sighting(member, timers.now() + nanosLeft(result.votes(), member));
+            long now = timers.now();
+            Sighting before = sighting;
+            long since = before != null && before.member().equals(member) ? before.sinceNanos() : now;
+            sighting = new Sighting(member, since, now + nanosLeft(result.votes(), member));
         } else if (result.isAnswered()) {
             sighting = null; // a quorum answered and named nobody
         }

@@ -115,6 +115,10 @@ public final class LeadershipTerm {
                 : OptionalLong.of(lease.state().fences().get(0));
     }
 
+    public Duration age() {
+        return lease.state().age();
+    }
+
     public String describe() {
         OptionalLong token = fencingToken();
         return token.isPresent() ? "fencing token " + token.getAsLong() : "without fencing token";
@@ -135,6 +139,16 @@ public final class LeadershipTerm {
         }
         armStepDown();
         return true;
+    }
+
+    /** Ends the term for a leader that has left and drained, and releases the lease. */
+    public CompletionStage<?> resign() {
+        if (lease.isValid()) {
+            LOG.info(
+                    "This member gives up the {}",
+                    lease.state().request().resources().get(0));
+        }
+        return release();
     }
 
     /** Releases the lease. If that fails, the lease expires. */

@@ -167,7 +167,7 @@ final class Extender {
                 schedule.afterPeriod(this::extendNow);
             }
             case LOST -> {
-                lease.end(Losses.refused(result.votes()));
+                lease.end(Losses.refused(result.votes(), copies.isTakenOver(result.votes(), nodes.trust())));
                 round.fail(lease::lostException);
             }
             default -> {

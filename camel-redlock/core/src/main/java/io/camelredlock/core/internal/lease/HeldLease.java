@@ -7,12 +7,14 @@ import io.camelredlock.core.LeaseListener;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Release;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Verification;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.concurrent.Waiting;
+import io.camelredlock.core.internal.config.Printable;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.FencingAgreement;
 import io.camelredlock.core.internal.round.FencingRound;
@@ -53,10 +55,15 @@ public final class HeldLease implements Lease {
         return state;
     }
 
+    /** The kind of its resources. */
+    public Resource.Space space() {
+        return state.request().resources().get(0).space();
+    }
+
     /** Starts to hold with these fencing tokens. */
     public void start(List<Long> fences) {
         nodes.trust().sawFences(fences);
-        state.fences(fences);
+        state.start(fences);
         serial.run(extender::start);
         serial.run(state::watchDeadline);
     }
@@ -110,7 +117,8 @@ public final class HeldLease implements Lease {
     @Override
     public long fencingToken() {
         if (state.request().resources().size() > 1) {
-            throw new IllegalStateException("the lease holds " + resources() + ": call fencingToken(resource)");
+            throw new IllegalStateException(
+                    "the lease holds " + Printable.of(resources()) + ": call fencingToken(resource)");
         }
         return fence(0);
     }
@@ -119,7 +127,8 @@ public final class HeldLease implements Lease {
     public long fencingToken(String resource) {
         int index = resources().indexOf(resource);
         if (index < 0) {
-            throw new IllegalArgumentException("the lease holds " + resources() + ", not '" + resource + "'");
+            throw new IllegalArgumentException(
+                    "the lease holds " + Printable.of(resources() + ", not '" + resource + "'"));
         }
         return fence(index);
     }
@@ -183,7 +192,7 @@ public final class HeldLease implements Lease {
 
     private CompletableFuture<Verification> verification() {
         return serial.compose(() -> new VerificationRound(nodes, state).run()).exceptionally(failure -> {
-            LOG.error("Verification of {} failed", resources(), failure);
+            LOG.error("Verification of {} failed", state.request().resources(), failure);
             return new Verification(Verification.Verdict.UNKNOWN, List.of());
         });
     }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
+import io.camelredlock.core.Answer;
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.takeover.Incarnations;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -72,6 +75,13 @@ public final class LeaseCopies {
         return tokens.size() == 1 ? tokens : List.of(tokens.get(tokens.size() - 1));
     }
 
+    /** The token of each node. Any thread may ask, and may miss the latest heal, because the lists are immutable. */
+    List<Token> currentTokens() {
+        return issued.stream()
+                .flatMap(tokens -> tokens.stream().skip(Math.max(0, tokens.size() - 1)))
+                .toList();
+    }
+
     /** Makes the node full, with the data set that granted. */
     public void full(int node, Incarnation incarnation) {
         incarnations[node] = incarnation;
@@ -98,6 +108,12 @@ public final class LeaseCopies {
     /** A node whose data set has changed has lost the keys, even if it shows them again (S-H). */
     Vote judged(int node, Vote vote, Incarnation shown) {
         return Votes.ifKept(vote, isSameData(node, shown));
+    }
+
+    /** Whether a node that has kept its data shows another holder. After a restart, any member may just have been faster. */
+    boolean isTakenOver(Votes votes, NodeTrust trust) {
+        return votes.lostAs(Answer.OTHER).stream()
+                .anyMatch(node -> isSameData(node, trust.incarnation(Objects.requireNonNull(votes.of(node)))));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.round.NodeGroup;
@@ -40,6 +41,7 @@ public final class LeaseState {
     private final Queue<Consumer<Loss>> endActions = new ConcurrentLinkedQueue<>();
     private volatile List<Long> fences;
     private volatile Validity validity;
+    private volatile long startNanos;
     private volatile long deadline;
     private volatile boolean reachedMaxHold;
     private volatile Runnable beforeMove = () -> {};
@@ -79,8 +81,19 @@ public final class LeaseState {
         return fences;
     }
 
-    void fences(List<Long> minted) {
+    /** The holder gets the lease now, with these fencing tokens. */
+    void start(List<Long> minted) {
         fences = minted;
+        startNanos = timers.nowNotAhead();
+    }
+
+    public Duration age() {
+        return Duration.ofNanos(Math.max(0, timers.nowNotAhead() - startNanos));
+    }
+
+    /** See {@link LeaseCopies#currentTokens}. */
+    public List<Token> tokens() {
+        return copies.currentTokens();
     }
 
     /** The ttl of the latest round, with its drift margin. */

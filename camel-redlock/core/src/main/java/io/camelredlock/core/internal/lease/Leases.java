@@ -2,6 +2,8 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Loss;
+import io.camelredlock.core.Metrics;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.listener.UserCallbacks;
@@ -36,8 +38,20 @@ public final class Leases {
     public void hold(HeldLease lease, List<Long> fences) {
         lease.start(fences);
         held.add(lease);
-        lease.state().onEnd(loss -> held.remove(lease));
+        lease.state().onEnd(loss -> ended(lease));
         endIfSuspended();
+    }
+
+    private void ended(HeldLease lease) {
+        held.remove(lease);
+        if (nodes.metrics() != Metrics.NONE && lease.space() == Resource.Space.LOCK) {
+            nodes.metrics().lockHeld(lease.state().age().toNanos());
+        }
+    }
+
+    /** The held leases, the oldest first. */
+    public List<HeldLease> held() {
+        return List.copyOf(held);
     }
 
     public int count() {

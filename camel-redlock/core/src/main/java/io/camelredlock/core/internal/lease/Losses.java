@@ -30,15 +30,20 @@ public final class Losses {
     }
 
     /** The loss of a lease that too many nodes refused. */
-    public static Loss refused(Votes votes) {
-        boolean isForced = !votes.lostAs(Answer.FORCED).isEmpty();
-        String detail = votes.list().stream().map(Vote::toString).collect(Collectors.joining("; "));
-        if (!isForced && votes.lostAs(Answer.OTHER).isEmpty()) {
-            detail =
-                    "no other holder was seen, but too many nodes lost the lock, as in a restart, fail-over or eviction; "
-                            + detail;
+    static Loss refused(Votes votes, boolean isTakenOver) {
+        String answers = votes.list().stream().map(Vote::toString).collect(Collectors.joining("; "));
+        if (!votes.lostAs(Answer.FORCED).isEmpty()) {
+            return new Loss(Loss.Reason.FORCE_RELEASED, answers, votes.list());
         }
-        return new Loss(isForced ? Loss.Reason.FORCE_RELEASED : Loss.Reason.TAKEN_OVER, detail, votes.list());
+        String cause;
+        if (isTakenOver) {
+            cause = "another holder has taken it over; ";
+        } else if (votes.lostAs(Answer.OTHER).isEmpty()) {
+            cause = "no other holder was seen, but Redis lost the lock, as in a restart, fail-over or eviction; ";
+        } else {
+            cause = "Redis lost the lock in a restart or fail-over, and another member has asked for it since; ";
+        }
+        return new Loss(Loss.Reason.TAKEN_OVER, cause + answers, votes.list());
     }
 
     public static boolean isVoluntary(Loss loss) {

@@ -52,7 +52,7 @@ final class VerificationRound implements Round.Handler {
     private Verification.Verdict conclude(Votes votes) {
         ExtensionVerdict.Verdict verdict = counting.verdict(votes);
         if (lease.isValid() && verdict == ExtensionVerdict.Verdict.LOST) {
-            lease.end(Losses.refused(votes));
+            lease.end(Losses.refused(votes, lease.copies().isTakenOver(votes, trust)));
         }
         if (lease.hasEnded()) {
             return Verification.Verdict.LOST;

@@ -27,6 +27,16 @@ final class GuardedMetrics implements Metrics {
     }
 
     @Override
+    public void lockWait(Wait result, long nanos) {
+        guarded(() -> delegate.lockWait(result, nanos));
+    }
+
+    @Override
+    public void lockHeld(long nanos) {
+        guarded(() -> delegate.lockHeld(nanos));
+    }
+
+    @Override
     public void round(Verb verb, Result result, long nanos) {
         guarded(() -> delegate.round(verb, result, nanos));
     }

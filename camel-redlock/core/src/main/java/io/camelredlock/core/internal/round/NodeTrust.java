@@ -110,7 +110,7 @@ public final class NodeTrust {
     public static boolean reliesOnKeptGrants(Verb verb) {
         return switch (verb) {
             case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, VERIFY -> true;
-            case RELEASE, UNDO, INSPECT, FORCE, STAND, MARK -> false;
+            case RELEASE, UNDO, INSPECT, FORCE, STAND, MARK, LIST -> false;
         };
     }
 

@@ -20,6 +20,7 @@ public final class QuorumFailure {
     public static QuorumUnreachableException of(String what, Quorum quorum, List<Vote> votes, String note) {
         String answers = votes.stream().map(Vote::toString).collect(Collectors.joining("; "));
         String others = votes.size() < quorum.nodes() ? "; the remaining nodes could not have formed a quorum" : "";
-        return new QuorumUnreachableException(what + ": needs " + quorum + "; " + answers + others + note, votes);
+        String needs = quorum.nodes() == 1 ? " failed: " : ": needs " + quorum + "; ";
+        return new QuorumUnreachableException(what + needs + answers + others + note, votes);
     }
 }

@@ -21,7 +21,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
     public enum Concern {
         /** This call alone. */
         CALL,
-        /** The member list, and perhaps every grant. */
+        /** The member list or another verb that no lease needs, and perhaps every grant. */
         MEMBERS,
         /** Every call for the time being. */
         NODE,
@@ -101,16 +101,28 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         return isIneligible ? Answer.ineligible(reason) : Answer.failed(reason);
     }
 
-    /** Narrows the scope for the member list: a server that refuses it may still grant leases. */
+    /** Narrows the scope for a verb that no lease needs: a server that refuses it may still grant leases. */
     public ErrorReply met(Verb verb) {
-        return verb == Verb.STAND && concerns == Concern.NODE
-                ? new ErrorReply(Concern.MEMBERS, isIneligible, "it cannot list the members: " + reason)
+        String task =
+                switch (verb) {
+                    case STAND -> "list the members";
+                    case MARK -> "keep marks";
+                    case LIST -> "list the locks";
+                    case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, RELEASE, UNDO, INSPECT, VERIFY, FORCE -> "";
+                };
+        return concerns == Concern.NODE && !task.isEmpty()
+                ? new ErrorReply(Concern.MEMBERS, isIneligible, "it cannot " + task + ": " + reason)
                 : this;
     }
 
     /** Adds the keys that may have caused the error. */
     public ErrorReply among(List<String> keys) {
-        return new ErrorReply(concerns, isIneligible, reason + "; one of " + String.join(", ", keys));
+        return new ErrorReply(concerns, isIneligible, reason + "; one of " + printable(String.join(", ", keys)));
+    }
+
+    /** Keeps a lock's name or a server's text from forging a log line. */
+    public static String printable(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ");
     }
 
     private static ErrorReply withoutCode(String message) {
@@ -136,7 +148,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
     /** The server's message without the repeated arguments, which may be secrets. */
     private static String quote(String message) {
         int arguments = message.indexOf(", with args beginning");
-        String words = (arguments < 0 ? message : message.substring(0, arguments)).replaceAll("\\p{Cntrl}", " ");
+        String words = printable(arguments < 0 ? message : message.substring(0, arguments));
         return words.length() <= LONGEST_QUOTE ? words.strip() : words.substring(0, LONGEST_QUOTE) + "…";
     }
 

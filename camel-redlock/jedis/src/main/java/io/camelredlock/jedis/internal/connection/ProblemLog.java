@@ -2,27 +2,30 @@
 package io.camelredlock.jedis.internal.connection;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs when a problem begins and ends, and repeats a cause at most once a minute. Safe for use by several threads. */
+/** Logs when a problem begins and ends, and bounds the lines that a flapping node causes. Safe for use by several threads. */
 public final class ProblemLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemLog.class);
     private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
     private static final int MOST_CAUSES = 32;
+    private static final int MOST_RECURRENCES = 3;
 
     private final String subject;
     private final String failure;
     private final String recovery;
     private final Map<String, Long> loggedNanos = new LinkedHashMap<>();
     private final Set<String> loggedOnce = new HashSet<>();
-    private String lastCause = "";
-    private boolean isLogged;
+    private final List<Long> recurrences = new ArrayList<>();
+    private String loggedCause = "";
 
     /** The log shows "subject failure: cause" and later "subject recovery". */
     public ProblemLog(String subject, String failure, String recovery) {
@@ -31,16 +34,18 @@ public final class ProblemLog {
         this.recovery = recovery;
     }
 
-    /** Logs a lasting problem, unless it is the one that was reported last. */
+    /** Logs a lasting problem once. One that has to wait for the end of the quiet minute is logged by a later call. */
     public synchronized void failing(String cause, long nowNanos) {
-        if (cause.equals(lastCause)) {
-            return;
-        }
-        lastCause = cause;
-        if (isNews(cause, nowNanos)) {
-            isLogged = true;
+        if (!cause.equals(loggedCause) && (isNews(cause, nowNanos) || (loggedCause.isEmpty() && mayRecur(nowNanos)))) {
+            loggedCause = cause;
             LOG.warn("{} {}: {}", subject, failure, cause);
         }
+    }
+
+    /** A problem that comes back is logged at once, unless it does so all the time. */
+    private boolean mayRecur(long nowNanos) {
+        recurrences.removeIf(nanos -> nowNanos - nanos >= QUIET_NANOS);
+        return recurrences.size() < MOST_RECURRENCES && recurrences.add(nowNanos);
     }
 
     /** Logs a passing problem. */
@@ -59,12 +64,8 @@ public final class ProblemLog {
 
     /** Logs the end of the problem, if its beginning was logged. */
     public synchronized void over() {
-        if (lastCause.isEmpty()) {
-            return;
-        }
-        lastCause = "";
-        if (isLogged) {
-            isLogged = false;
+        if (!loggedCause.isEmpty()) {
+            loggedCause = "";
             LOG.info("{} {}", subject, recovery);
         }
     }

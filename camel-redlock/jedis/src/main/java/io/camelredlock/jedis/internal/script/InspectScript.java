@@ -2,6 +2,9 @@
 package io.camelredlock.jedis.internal.script;
 
 import io.camelredlock.core.Answer;
+import io.camelredlock.core.Evidence;
+import io.camelredlock.core.Outcome;
+import java.util.List;
 
 /** Reads the holder of a resource. */
 final class InspectScript extends VerbScript {
@@ -11,9 +14,10 @@ final class InspectScript extends VerbScript {
     }
 
     @Override
-    Answer.Present holder(String details) {
-        int blank = details.indexOf(' ');
-        Answer.Present present = super.holder(details.substring(blank + 1));
-        return new Answer.Present(present.holder(), present.remainingMillis(), details.substring(0, blank));
+    Answer refused(String details) {
+        String[] words = details.split(" ", 3);
+        Answer.Present holder = holder(words[2]);
+        Answer.Present grant = new Answer.Present(holder.holder(), holder.remainingMillis(), words[1]);
+        return new Answer(Outcome.HELD, List.of(Long.valueOf(words[0])), grant, "", Evidence.NONE, List.of());
     }
 }

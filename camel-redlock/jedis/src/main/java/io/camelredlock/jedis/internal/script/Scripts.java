@@ -67,6 +67,7 @@ public final class Scripts {
             case FORCE -> new ForceScript();
             case STAND -> new StandScript();
             case MARK -> new MarkScript();
+            case LIST -> new ListScript();
         };
     }
 

@@ -71,8 +71,13 @@ abstract class VerbScript {
         return Answer.ok(List.of());
     }
 
-    /** Reads the details of the verdict HELD. */
-    Answer.Present holder(String details) {
+    /** The answer to the verdict HELD. */
+    Answer refused(String details) {
+        return Answer.held(holder(details));
+    }
+
+    /** Reads the milliseconds left and the member. */
+    final Answer.Present holder(String details) {
         int blank = details.indexOf(' ');
         return new Answer.Present(details.substring(blank + 1), Long.parseLong(details, 0, blank, 10));
     }

@@ -1,6 +1,6 @@
 -- Reads the holder and writes nothing. A grant is named by the SHA-1 of its token, which stays secret.
 --
--- Lines  OK | HELD grant ms-left member
+-- Lines  OK | HELD counter grant ms-left member
 
 --include head
 
@@ -11,5 +11,9 @@ return 'OK' .. head .. each(function()
     unreleased = values[j] and unreleased or math.max(unreleased, metas[j].ends)
   end
   local holder, token = blocking()
-  return verdict(holder and 'HELD' or 'OK', holder and redis.sha1hex(token) .. ' ' .. holder or '', unreleased)
+  if not holder then
+    return verdict('OK', '', unreleased)
+  end
+  local counter = metas[1].counter and #metas[1].counter < 19 and string.match(metas[1].counter, '^%d+$') or '0'
+  return verdict('HELD', counter .. ' ' .. redis.sha1hex(token) .. ' ' .. holder, unreleased)
 end)

@@ -28,6 +28,45 @@ class ProblemLogTest {
     }
 
     @Test
+    void logsAnOutageThatFollowsAShortOne() {
+        try (CapturedLog captured = new CapturedLog()) {
+            log.failing("connection refused", 0);
+            log.over();
+            log.failing("connection refused", MINUTE / 6);
+            log.failing("connection refused", MINUTE / 6 + MINUTE);
+            log.over();
+
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.contains("Node a:1"))
+                    .map(line -> line.replaceFirst(".*Node a:1 ", ""))
+                    .containsExactly(
+                            "gives no vote: connection refused",
+                            "votes again",
+                            "gives no vote: connection refused",
+                            "votes again");
+        }
+    }
+
+    @Test
+    void aFlappingNodeCausesFewLinesAndStillReportsTheOutageThatLasts() {
+        try (CapturedLog captured = new CapturedLog()) {
+            for (int i = 0; i < 100; i++) {
+                log.failing("flapping", i);
+                log.over();
+            }
+            log.failing("flapping", 100);
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.endsWith("flapping"))
+                    .hasSize(4);
+
+            log.failing("flapping", MINUTE);
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.endsWith("flapping"))
+                    .hasSize(5);
+        }
+    }
+
+    @Test
     void repeatsTheSameTextAtMostOnceAMinute() {
         assertThat(log.isNews("one", 0)).isTrue();
         assertThat(log.isNews("one", MINUTE - 1)).isFalse();

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+import io.camelredlock.core.internal.acquire.ForceReleaseRound;
+import io.camelredlock.core.internal.acquire.LockRegistry;
+import io.camelredlock.core.internal.admin.GrantIds;
+import io.camelredlock.core.internal.admin.HolderRound;
+import io.camelredlock.core.internal.admin.LockScan;
+import io.camelredlock.core.internal.concurrent.Waiting;
+import io.camelredlock.core.internal.lease.HeldLease;
+import io.camelredlock.core.internal.lease.Leases;
+import io.camelredlock.core.internal.round.NodeGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lets an operator see locks and free one. {@link Redlock#admin} returns it. Thread-safe. */
+public final class Admin {
+
+    /** The highest limit of {@link #locks}. */
+    public static final int MOST_LOCKS = 1_000;
+
+    private final NodeGroup nodes;
+    private final Leases leases;
+    private final LockRegistry registry;
+
+    Admin(NodeGroup nodes, Leases leases, LockRegistry registry) {
+        this.nodes = nodes;
+        this.leases = leases;
+        this.registry = registry;
+    }
+
+    /** Returns the leases that this engine holds, the oldest first, without leaderships. It does not contact Redis. */
+    public List<LeaseReport> leases() {
+        Map<Resource, Integer> waiters = registry.waitersByResource();
+        return leases.held().stream()
+                .filter(lease -> lease.space() != Resource.Space.LEADERSHIP && lease.isValid())
+                .map(lease -> report(lease, waiters))
+                .toList();
+    }
+
+    private static LeaseReport report(HeldLease lease, Map<Resource, Integer> waiters) {
+        List<Resource> resources = lease.state().request().resources();
+        return new LeaseReport(
+                lease,
+                resources,
+                lease.state().fences(),
+                GrantIds.ofTokens(lease.state().tokens()),
+                lease.state().age(),
+                resources.stream()
+                        .mapToInt(resource -> waiters.getOrDefault(resource, 0))
+                        .sum());
+    }
+
+    /**
+     * Asks every node who holds a lock or leadership.
+     *
+     * @return the grant that a quorum names, or empty if there is none
+     * @throws QuorumUnreachableException if too few nodes answered
+     */
+    public Optional<HeldLock> holder(Resource resource) {
+        nodes.check(resource);
+        return Waiting.on(HolderRound.run(nodes, resource));
+    }
+
+    /**
+     * Lists the locks of all members. The nodes search their keys in short steps by {@code SCAN}, a permission that nothing
+     * else needs. The search ends at the limit, or after about two million keys on each node.
+     *
+     * @param limit from 1 to {@value #MOST_LOCKS}
+     * @throws QuorumUnreachableException if too few nodes answered; the message names a missing permission
+     */
+    public LockList locks(int limit) {
+        if (limit < 1 || limit > MOST_LOCKS) {
+            throw new IllegalArgumentException("limit must be from 1 to " + MOST_LOCKS + ", but is " + limit);
+        }
+        return new LockScan(nodes, limit).run();
+    }
+
+    /**
+     * Like {@link Redlock#forceRelease}, but removes only the grant that the operator saw. Each node compares and removes
+     * in one step.
+     *
+     * @param grant {@link HeldLock#grant} or {@link LeaseReport#grant}
+     * @return the removed holder; {@link ForcedRelease#wasHeld} is false if the resource was free
+     * @throws IllegalStateException if the resource is held under another grant, which stays
+     * @throws IllegalArgumentException if {@code grant} does not have the form of a grant
+     * @throws QuorumUnreachableException if too few nodes answered
+     */
+    public ForcedRelease forceRelease(Resource resource, String grant) {
+        return Waiting.on(new ForceReleaseRound(nodes, resource).run(GrantIds.matcher(grant)));
+    }
+}

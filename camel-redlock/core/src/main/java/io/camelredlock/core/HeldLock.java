@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A lock or leadership that any member holds, according to a quorum of nodes. Immutable.
+ *
+ * @param resource what is held
+ * @param memberId the holder's id; empty if another library wrote the key
+ * @param grant a short text that names this one grant for {@link Admin#forceRelease}. It is no secret
+ * @param fencingToken empty if fencing is off, or if another library wrote the key
+ * @param remaining the longest time to live among its keys; {@link LeaseRequest#FOREVER} if one does not expire
+ */
+public record HeldLock(
+        Resource resource, String memberId, String grant, OptionalLong fencingToken, Duration remaining) {
+
+    private static final int TOKENS_PER_MILLISECOND = 1024;
+
+    /** Returns when the holder got it, by the nodes' clocks. The fencing token contains that time, so it needs one. */
+    public Optional<Instant> since() {
+        return fencingToken.stream()
+                .mapToObj(token -> Instant.ofEpochMilli(token / TOKENS_PER_MILLISECOND))
+                .findFirst();
+    }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A lease of this engine, as {@link Admin#leases} found it. Immutable.
+ *
+ * @param lease the object that its holder has
+ * @param resources the sorted resources
+ * @param fencingTokens one for each resource; empty if fencing is off
+ * @param grant see {@link HeldLock#grant}
+ * @param age how long this engine has held the lease
+ * @param waiters how many acquisitions of this engine wait, summed over the resources
+ */
+public record LeaseReport(
+        Lease lease, List<Resource> resources, List<Long> fencingTokens, String grant, Duration age, int waiters) {
+
+    public LeaseReport {
+        resources = List.copyOf(resources);
+        fencingTokens = List.copyOf(fencingTokens);
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.admin;
+
+import io.camelredlock.core.Command;
+import io.camelredlock.core.HeldLock;
+import io.camelredlock.core.LockList;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
+import io.camelredlock.core.internal.concurrent.Waiting;
+import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.QuorumFailure;
+import io.camelredlock.core.internal.round.Round;
+import io.camelredlock.core.internal.round.Votes;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Collects the names of locks from the nodes page by page, and then asks who holds them. A lock has keys on a quorum, so the pages
+ * of any quorum contain it. It blocks the caller's thread, and serves one call.
+ */
+public final class LockScan {
+
+    private static final int MOST_PAGES = 2_000;
+    private static final List<Resource> ANY_LOCK = List.of(Resource.lock("*"));
+
+    private final NodeGroup nodes;
+    private final int limit;
+    private final long[] cursors;
+    private final BitSet searching = new BitSet();
+    private final BitSet finished = new BitSet();
+    private final SortedSet<Resource> found = new TreeSet<>();
+    private Votes latest;
+
+    public LockScan(NodeGroup nodes, int limit) {
+        this.nodes = nodes;
+        this.limit = limit;
+        this.cursors = new long[nodes.size()];
+        this.latest = Votes.none(nodes.size());
+        searching.set(0, nodes.size());
+    }
+
+    public LockList run() {
+        for (int page = 0; page < MOST_PAGES && !isComplete() && found.size() <= limit; page++) {
+            nextPage();
+        }
+        List<CompletableFuture<Optional<HeldLock>>> holders = found.stream()
+                .limit(limit)
+                .map(lock -> HolderRound.run(nodes, lock))
+                .toList();
+        return new LockList(
+                holders.stream().flatMap(holder -> Waiting.on(holder).stream()).toList(),
+                !isComplete() || found.size() > limit);
+    }
+
+    private boolean isComplete() {
+        return nodes.quorum().isReachedBy(finished);
+    }
+
+    private void nextPage() {
+        Votes votes = Waiting.on(new Round(nodes, new InlineSerialExecutor(), any -> false)
+                .ask(node -> searching.get(node) ? command(node) : null));
+        for (int node : searching.stream().toArray()) {
+            Vote vote = Objects.requireNonNull(votes.of(node));
+            latest = latest.with(node, vote);
+            searching.set(node, vote.kind() == Vote.Kind.GRANTED && read(node, vote));
+        }
+        if (!nodes.quorum().isReachedBy(searching, finished)) {
+            throw QuorumFailure.of("listing the locks", nodes.quorum(), latest.list());
+        }
+    }
+
+    private Command command(int node) {
+        return nodes.command(Verb.LIST, ANY_LOCK, List.of(), nodes.options().ttl(), List.of(cursors[node]));
+    }
+
+    /** Returns whether the node has another page. */
+    private boolean read(int node, Vote page) {
+        page.answer().members().forEach(entry -> found.add(Resource.lock(entry.id())));
+        cursors[node] = page.answer().fences().get(0);
+        finished.set(node, cursors[node] == 0);
+        return cursors[node] != 0;
+    }
+}
