@@ -141,6 +141,7 @@ public final class RepositoryKeys {
                         (lease, loss) -> timers.schedule(Duration.ofMillis(settings.retention()), () -> drop(own)));
         if (owner != null) {
             own.attachTo(owner);
+            locks.guard(owner, claim.lease());
         }
     }
 
