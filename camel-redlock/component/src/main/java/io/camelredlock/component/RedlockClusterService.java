@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.balance.Balancer;
 import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.IdleWatch;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
@@ -53,6 +54,23 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
             javaType = "java.time.Duration",
             defaultValue = "0")
     private long resignWhenIdle;
+
+    @Metadata(
+            description =
+                    "Whether the members spread their namespaces evenly. Otherwise a leader keeps what it has won.",
+            defaultValue = "false")
+    private boolean balance;
+
+    @Metadata(
+            description =
+                    "This member's share of the namespaces, relative to the others: 0 (a standby) to 1000. Needs balance.",
+            defaultValue = "1")
+    private int weight = 1;
+
+    @Metadata(
+            description = "For each route template, its partitions: names with commas between them, or a number."
+                    + " Each partition gets one route, with its name in the template parameter partition.")
+    private final Map<String, String> partitions = new ConcurrentHashMap<>();
 
     private final RedlockConfiguration configuration = new RedlockConfiguration();
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
@@ -171,6 +189,39 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
     /** Sets how long a leader may run none of its routes before it resigns; 0 for ever. */
     public void setResignWhenIdle(long resignWhenIdle) {
         this.resignWhenIdle = IdleWatch.checkLimit(resignWhenIdle);
+    }
+
+    @Override
+    public boolean isBalance() {
+        return balance;
+    }
+
+    /** Sets whether the members spread their namespaces evenly. */
+    public void setBalance(boolean balance) {
+        this.balance = balance;
+    }
+
+    @Override
+    public int getWeight() {
+        return weight;
+    }
+
+    /** Sets this member's share of the namespaces, relative to the others; 0 makes it a standby. */
+    public void setWeight(int weight) {
+        this.weight = Balancer.checkWeight(weight);
+    }
+
+    /** Returns the partitions by the id of their route template. Changes to the returned map configure the service. */
+    @Override
+    public Map<String, String> getPartitions() {
+        return partitions;
+    }
+
+    /** Sets, for each route template, names with commas between them or a number: 30 means the names 0 to 29. */
+    public void setPartitions(Map<String, String> partitions) {
+        Map<String, String> copy = Map.copyOf(partitions); // Camel may pass our own map
+        this.partitions.clear();
+        this.partitions.putAll(copy);
     }
 
     public @Nullable String getNodes() {

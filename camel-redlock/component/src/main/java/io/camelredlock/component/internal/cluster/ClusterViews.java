@@ -2,6 +2,8 @@
 package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.RedlockConfiguration;
+import io.camelredlock.component.internal.balance.Balancer;
+import io.camelredlock.component.internal.balance.PartitionRoutes;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.EngineState;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
@@ -21,6 +23,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.ServiceStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The views of one cluster service. Starts and stops their elections together with the service and its context.
@@ -28,7 +32,11 @@ import org.apache.camel.ServiceStatus;
  */
 public final class ClusterViews implements ContextWatch.Listener {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterViews.class);
+    private static final int NAMED_IN_LOG = 10;
+
     private final ServiceSettings service;
+    private final PartitionRoutes partitions;
     private final LocalMember member;
     private final ContextWatch contextWatch;
     private final Function<ClusterViews, Object> serviceMBean;
@@ -47,6 +55,7 @@ public final class ClusterViews implements ContextWatch.Listener {
         this.service = service;
         this.serviceMBean = serviceMBean;
         this.viewMBean = viewMBean;
+        this.partitions = new PartitionRoutes(service::getPartitions);
         this.contextWatch = new ContextWatch(service, this);
         this.member = new LocalMember(service, options, events, this::startWatches, this::membersChanged);
     }
@@ -85,6 +94,7 @@ public final class ClusterViews implements ContextWatch.Listener {
                 .filter(other -> other != this)
                 .map(other -> other.member.label())
                 .collect(Collectors.toSet()));
+        partitions.addTo(service.getCamelContext());
         service.getCamelContext().addLifecycleStrategy(contextWatch);
         member.monitor().registerHealthCheck(member.label(), this::report, service::getHealthCheckMode);
     }
@@ -93,11 +103,14 @@ public final class ClusterViews implements ContextWatch.Listener {
         member.joinCluster();
         registerMBeans();
         references.startViewsInUse();
+        if (service.getCamelContext().isStarted()) {
+            partitions.onContextStarted(service.getCamelContext());
+        }
     }
 
     public void shutdown() {
         elections.values().forEach(NamespaceElection::concludeDrain);
-        service.getCamelContext().getLifecycleStrategies().remove(contextWatch);
+        service.getCamelContext().getLifecycleStrategies().removeAll(List.of(contextWatch, partitions));
         member.close();
     }
 
@@ -116,7 +129,22 @@ public final class ClusterViews implements ContextWatch.Listener {
     public void contextStopping() {
         if (member.engineIfOpen().isPresent() && !member.isLeaving()) {
             member.beginLeaving();
+            logDrain();
             elections.values().forEach(NamespaceElection::leaveWithContext);
+            member.balancer().ifPresent(Balancer::wake);
+        }
+    }
+
+    private void logDrain() {
+        List<String> led = elections.values().stream()
+                .filter(NamespaceElection::isLeading)
+                .map(NamespaceElection::namespace)
+                .sorted()
+                .toList();
+        if (!led.isEmpty()) {
+            LOG.info(
+                    "Stopping. This member drains the running exchanges of {} and then hands the leadership over",
+                    led.size() > NAMED_IN_LOG ? led.size() + " namespaces" : led);
         }
     }
 
@@ -135,11 +163,15 @@ public final class ClusterViews implements ContextWatch.Listener {
                 .sorted(Comparator.comparing(NamespaceReport::namespace))
                 .toList();
         EngineState engine = member.monitor().state().orElseGet(() -> EngineState.closed(member.id()));
-        return new ServiceReport(member.label(), engine, member.isLeaving(), member.members(), namespaces);
+        return new ServiceReport(member.label(), engine, member.isLeaving(), member.members(), namespaces)
+                .withShares(member.balancer().map(Balancer::shares).orElse(Map.of()));
     }
 
     private void startWatches(CamelEngine engine) {
         contextWatch.start(engine);
+        if (service.isBalance()) {
+            member.startBalancing(engine, elections.values());
+        }
         if (service.getResignWhenIdle() > 0) {
             new IdleWatch(elections.values(), Duration.ofMillis(service.getResignWhenIdle())).start(engine);
         }

@@ -2,17 +2,27 @@
 package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.RedlockClusterEvent;
+import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
+import io.camelredlock.component.internal.routes.IdleRoutes;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Loss;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import org.apache.camel.support.cluster.AbstractCamelClusterView;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Forwards the changes of one election to listeners and event notifiers, and records them for reports. Thread-safe. */
 final class LeadershipHistory implements ElectionListener {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipHistory.class);
     private static final String IN_ORDER = "given up in order";
 
     private final BooleanSupplier isLeading;
@@ -21,6 +31,7 @@ final class LeadershipHistory implements ElectionListener {
     private final AtomicInteger transitions = new AtomicInteger();
     private volatile String lastLoss = "";
     private boolean leads;
+    private Optional<String> announced = Optional.empty();
 
     LeadershipHistory(
             ViewListeners listeners, BooleanSupplier isLeading, BiConsumer<RedlockClusterEvent.Kind, String> events) {
@@ -33,15 +44,38 @@ final class LeadershipHistory implements ElectionListener {
         return transitions.get();
     }
 
-    /** The reason for the last loss; empty if there was none. */
-    String lastLoss() {
-        return lastLoss;
+    NamespaceReport report(
+            AbstractCamelClusterView view,
+            LeaderState state,
+            OptionalLong token,
+            Duration remaining,
+            boolean disabled) {
+        String namespace = view.getNamespace();
+        return new NamespaceReport(
+                namespace,
+                state.leads() ? Role.LEADER : roleOfOther(view, token, disabled),
+                state.leader(),
+                token.orElse(0),
+                remaining.toMillis(),
+                transitions(),
+                lastLoss,
+                state.leads() ? IdleRoutes.of(view.getCamelContext(), namespace) : List.of());
+    }
+
+    private static Role roleOfOther(AbstractCamelClusterView view, OptionalLong token, boolean disabled) {
+        if (token.isPresent()) {
+            return Role.LEAVING;
+        }
+        if (disabled) {
+            return Role.DISABLED;
+        }
+        return view.isStarted() ? Role.FOLLOWER : Role.IDLE;
     }
 
     @Override
     public void gained(LeaderElection election) {
         listeners.changed();
-        recordGain();
+        recordGain(election.memberId());
     }
 
     @Override
@@ -53,7 +87,16 @@ final class LeadershipHistory implements ElectionListener {
     @Override
     public void leaderChanged(LeaderElection election, Optional<String> leader) {
         listeners.changed();
-        events.accept(RedlockClusterEvent.Kind.LEADER_CHANGED, "");
+        recordLeader(election.namespace(), leader);
+    }
+
+    /** The election and the balancer may both report the same leader. */
+    private synchronized void recordLeader(String namespace, Optional<String> leader) {
+        if (!leader.equals(announced)) {
+            announced = leader;
+            leader.ifPresent(id -> LOG.info("Member {} leads '{}'; this member follows", id, namespace));
+            events.accept(RedlockClusterEvent.Kind.LEADER_CHANGED, "");
+        }
     }
 
     /** Records an orderly end, which the election does not report. */
@@ -62,9 +105,10 @@ final class LeadershipHistory implements ElectionListener {
     }
 
     /** Synchronized, so that a concurrent loss is published after the gain. */
-    private synchronized void recordGain() {
+    private synchronized void recordGain(String member) {
         if (!leads && isLeading.getAsBoolean()) {
             leads = true;
+            announced = Optional.of(member);
             transitions.incrementAndGet();
             events.accept(RedlockClusterEvent.Kind.GAINED, "");
         }

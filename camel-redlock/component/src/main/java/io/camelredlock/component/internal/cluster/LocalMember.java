@@ -4,10 +4,13 @@ package io.camelredlock.component.internal.cluster;
 import io.camelredlock.component.RedlockClusterEvent;
 import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.RedlockConfiguration;
+import io.camelredlock.component.internal.balance.BalancedElection;
+import io.camelredlock.component.internal.balance.Balancer;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.options.EngineOptions;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +39,7 @@ public final class LocalMember {
     private final MemberWatch memberWatch;
 
     private volatile @Nullable CamelEngine engine;
+    private volatile @Nullable Balancer balancer;
     private volatile boolean initialized;
     private volatile boolean leaving;
     private volatile String label = "redlock";
@@ -61,6 +65,9 @@ public final class LocalMember {
     void init(Set<String> usedLabels) {
         if (engine == null) {
             EngineOptions.of(options, service);
+        }
+        if (service.getWeight() != 1 && !service.isBalance()) {
+            throw new IllegalArgumentException("weight " + service.getWeight() + " has no effect without balance=true");
         }
         String name = service.getId() == null ? "redlock" : service.getId();
         String free = name;
@@ -90,8 +97,8 @@ public final class LocalMember {
         if (open == null) {
             // Spring Boot sets the global TLS settings after init, so read the options again.
             open = monitor.open(EngineOptions.of(options, service), label, (kind, nodes) -> publish(kind, null, nodes));
+            onOpen.accept(open); // first, so that no election starts before the balancer exists
             engine = open;
-            onOpen.accept(open);
         }
         return open;
     }
@@ -99,6 +106,19 @@ public final class LocalMember {
     synchronized void close() {
         monitor.close();
         engine = null;
+        balancer = null;
+    }
+
+    void startBalancing(CamelEngine open, Collection<? extends BalancedElection> elections) {
+        Balancer started = new Balancer(open, service.getCamelContext(), service.getWeight(), elections);
+        balancer = started;
+        monitor.meters().watchShare(started::ownShare);
+        started.start();
+    }
+
+    /** Empty unless the service balances and its engine is open. */
+    Optional<Balancer> balancer() {
+        return Optional.ofNullable(balancer);
     }
 
     void joinCluster() {
@@ -142,6 +162,7 @@ public final class LocalMember {
     }
 
     void publish(Kind kind, @Nullable NamespaceReport namespace, String detail) {
+        balancer().ifPresent(Balancer::wake);
         monitor.publish(events.create(service, kind, namespace, detail));
     }
 }

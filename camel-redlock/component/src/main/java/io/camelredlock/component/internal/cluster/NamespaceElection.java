@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
+import io.camelredlock.component.internal.balance.Assignment;
+import io.camelredlock.component.internal.balance.BalancedElection;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
-import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
-import io.camelredlock.component.internal.routes.Drain;
-import io.camelredlock.component.internal.routes.IdleRoutes;
 import io.camelredlock.component.internal.routes.MasterDrain;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Resource;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +25,9 @@ import org.slf4j.LoggerFactory;
  * This member's part in the election of one namespace: it competes, observes, or drains its work and leaves.
  * Thread-safe.
  */
-public final class NamespaceElection {
+public final class NamespaceElection implements BalancedElection {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceElection.class);
-    private static final Duration DRAIN_CHECK = Duration.ofMillis(50);
     private static final CompletionStage<Void> NOTHING_TO_DRAIN = CompletableFuture.completedStage(null);
 
     private final AbstractCamelClusterView view;
@@ -39,11 +35,15 @@ public final class NamespaceElection {
     private final LocalMember member;
     private final ViewListeners listeners;
     private final LeadershipHistory history;
+    private final NamespaceDrain drain;
     private volatile @Nullable LeaderElection election;
     private volatile @Nullable CamelEngine engine;
-    private volatile @Nullable Drain drain;
     private volatile boolean disabled;
     private volatile boolean resigning;
+    private volatile Assignment assignment = Assignment.COMPETE;
+
+    /** Whether the election is stopped, because the group of a balancing member names the leader. */
+    private volatile boolean resting;
 
     /** Camel holds {@code viewLock} while it starts or stops the view. */
     public NamespaceElection(AbstractCamelClusterView view, Lock viewLock, LocalMember member) {
@@ -52,6 +52,7 @@ public final class NamespaceElection {
         this.viewLock = viewLock;
         this.member = member;
         this.listeners = new ViewListeners(view, member, this::state);
+        this.drain = new NamespaceDrain(view, member, listeners, this::abandon);
         this.history = new LeadershipHistory(
                 listeners, this::isLeading, (kind, detail) -> member.publish(kind, report(), detail));
     }
@@ -60,6 +61,7 @@ public final class NamespaceElection {
         return view;
     }
 
+    @Override
     public String namespace() {
         return view.getNamespace();
     }
@@ -68,13 +70,29 @@ public final class NamespaceElection {
         return listeners;
     }
 
+    @Override
     public boolean isLeading() {
         LeaderElection current = election;
-        return current != null && current.isLeader();
+        return current != null && current.isLeader() && assignment.competes();
     }
 
     public Optional<String> leaderId() {
-        return Optional.ofNullable(election).flatMap(LeaderElection::leader);
+        return resting ? assignment.leader() : observedLeader();
+    }
+
+    @Override
+    public Optional<String> observedLeader() {
+        return Optional.ofNullable(resting ? null : election).flatMap(LeaderElection::leader);
+    }
+
+    @Override
+    public boolean isInUse() {
+        return view.isStarted() && !member.isLeaving();
+    }
+
+    @Override
+    public boolean isDraining() {
+        return drain.isRunning();
     }
 
     public OptionalLong fencingToken() {
@@ -95,34 +113,14 @@ public final class NamespaceElection {
     }
 
     public NamespaceReport report() {
-        Role role = role();
-        return new NamespaceReport(
-                namespace(),
-                role,
-                state().leader(),
-                fencingToken().orElse(0),
-                remaining().toMillis(),
-                history.transitions(),
-                history.lastLoss(),
-                role == Role.LEADER ? IdleRoutes.of(view.getCamelContext(), namespace()) : List.of());
-    }
-
-    private Role role() {
-        if (isLeading()) {
-            return Role.LEADER;
-        }
-        if (fencingToken().isPresent()) {
-            return Role.LEAVING;
-        }
-        if (disabled) {
-            return Role.DISABLED;
-        }
-        return view.isStarted() ? Role.FOLLOWER : Role.IDLE;
+        return history.report(view, state(), fencingToken(), remaining(), disabled);
     }
 
     public void start() {
         if (!member.isLeaving()) {
-            competeOrObserve(electionOn(member.engine()));
+            LeaderElection current = electionOn(member.engine());
+            assignment = member.balancer().isPresent() ? Assignment.OBSERVE : Assignment.COMPETE;
+            competeOrObserve(current);
             listeners.changed();
         }
     }
@@ -142,45 +140,55 @@ public final class NamespaceElection {
     public void stop() {
         LeaderElection current = election;
         if (current != null && !member.isLeaving()) {
+            resting = false;
             leave(current::stop);
         }
     }
 
+    @Override
     public boolean isDisabled() {
         return disabled;
     }
 
     public void setDisabled(boolean disabled) {
-        viewLock.lock();
-        try {
+        locked(() -> {
             this.disabled = disabled;
             resigning = false;
             followContext();
-        } finally {
-            viewLock.unlock();
-        }
+        });
     }
 
-    /** Releases the leadership once the work has drained, and competes again after the pause. */
+    /** Releases the leadership once the work has drained. Competes again after a pause in which another can take over. */
     public void resign(Duration pause) {
         if (isLeading()) {
             setDisabled(true);
             resigning = true;
-            competeAfter(pause);
+            drain.afterwards(pause, () -> setDisabled(disabled && !resigning));
         }
     }
 
-    /** The pause begins after the drain, so that another member can take over. */
-    private void competeAfter(Duration pause) {
-        boolean draining = openDrain().isPresent();
-        member.engineIfOpen()
-                .ifPresent(open -> open.schedule(draining ? DRAIN_CHECK : pause, () -> {
-                    if (resigning && draining) {
-                        competeAfter(pause);
-                    } else if (resigning) {
-                        setDisabled(false);
-                    }
-                }));
+    @Override
+    public void assign(Assignment next) {
+        if (!next.equals(assignment) && !isLeading()) {
+            whileInUse(current -> {
+                assignment = next; // from now on isLeading hides a win, so no route starts for a term that we drop
+                if (current.isLeader()) {
+                    assignment = Assignment.COMPETE;
+                    history.gained(current);
+                } else {
+                    followContext();
+                    history.leaderChanged(current, leaderId());
+                }
+            });
+        }
+    }
+
+    @Override
+    public void giveUp() {
+        whileInUse(current -> {
+            leave(current::disable);
+            assignment = Assignment.OBSERVE;
+        });
     }
 
     /**
@@ -188,33 +196,41 @@ public final class NamespaceElection {
      * Camel has already called the startup listeners that trigger its consumer.
      */
     void followContext() {
-        LeaderElection current = election;
-        if (current != null && isOutOfStep(current)) {
-            viewLock.lock();
-            try {
-                if (isOutOfStep(current)) {
+        if (isOutOfStep()) {
+            whileInUse(current -> {
+                if (isOutOfStep()) {
                     competeOrObserve(current);
                 }
-            } finally {
-                viewLock.unlock();
-            }
+            });
         }
     }
 
-    private boolean isOutOfStep(LeaderElection current) {
-        if (!view.isStarted() || member.isLeaving()) {
-            return false;
+    private boolean isOutOfStep() {
+        LeaderElection current = election;
+        if (current == null || resting || mayRest()) {
+            return resting != mayRest();
         }
         CamelContext context = view.getCamelContext();
-        return current.isDisabled() ? !disabled && context.isStarted() : disabled || context.isSuspended();
+        return current.isDisabled() ? mayCompete() && context.isStarted() : !mayCompete() || context.isSuspended();
+    }
+
+    private boolean mayCompete() {
+        return !disabled && assignment.competes();
+    }
+
+    private boolean mayRest() {
+        return assignment.leader().isPresent() && !isDraining();
     }
 
     private void competeOrObserve(LeaderElection current) {
-        if (!disabled && view.getCamelContext().isStarted()) {
-            openDrain().ifPresent(Drain::cancel); // continues a term that was draining
+        resting = mayRest();
+        if (resting) {
+            current.stop(NOTHING_TO_DRAIN);
+        } else if (mayCompete() && view.getCamelContext().isStarted()) {
+            drain.cancel(); // continues a term that was draining
             current.start();
             listeners.masterDrain().ifPresent(MasterDrain::cancel);
-        } else if (disabled || isLeading() || openDrain().isPresent()) {
+        } else if (disabled || isLeading() || isDraining()) {
             leave(current::disable);
         } else {
             current.disable(NOTHING_TO_DRAIN);
@@ -223,49 +239,45 @@ public final class NamespaceElection {
 
     /** Stops competing because the context stops, and keeps the leadership until its work has drained. */
     void leaveWithContext() {
-        viewLock.lock();
-        try {
+        locked(() -> {
             LeaderElection current = election;
             if (current != null && view.isStarted()) {
-                leave(() -> Drain.atStop(view, this::abandon), drained -> {
+                drain.atStop(drained -> {
                     current.stop(drained);
                     history.resigned();
                 });
             }
-        } finally {
-            viewLock.unlock();
-        }
+        });
     }
 
     private void leave(Consumer<CompletionStage<?>> releaseAfter) {
         if (isLeading()) {
             listeners.drainMasterRoutes(() -> fencingToken().isPresent());
         }
-        leave(() -> Drain.atLoss(view, listeners::areSettled, this::abandon), drained -> {
+        drain.atLoss(drained -> {
             releaseAfter.accept(drained);
             history.resigned();
             listeners.lost();
         });
     }
 
-    /** Joins a running drain. A new drain starts last, so that it sees the listeners that it must wait for. */
-    private void leave(Supplier<Drain> newDrain, Consumer<CompletionStage<?>> releaseAfter) {
-        Optional<Drain> running = openDrain();
-        Drain next = running.orElseGet(newDrain);
-        drain = next;
-        releaseAfter.accept(next.drained());
-        if (running.isEmpty()) {
-            next.poll(member.engine().timers());
+    void concludeDrain() {
+        drain.conclude();
+    }
+
+    private void whileInUse(Consumer<LeaderElection> action) {
+        if (isInUse()) {
+            locked(() -> Optional.ofNullable(isInUse() ? election : null).ifPresent(action));
         }
     }
 
-    void concludeDrain() {
-        listeners.masterDrain().ifPresent(MasterDrain::end);
-        openDrain().ifPresent(Drain::conclude);
-    }
-
-    private Optional<Drain> openDrain() {
-        return Optional.ofNullable(drain).filter(last -> !last.isOver());
+    private void locked(Runnable action) {
+        viewLock.lock();
+        try {
+            action.run();
+        } finally {
+            viewLock.unlock();
+        }
     }
 
     /** Lets the leadership expire, because Camel has stopped waiting for work that still runs. */
@@ -278,7 +290,7 @@ public final class NamespaceElection {
             LOG.warn("Work still runs after the stop: the leadership of '{}' is left to expire", namespace());
         }
         current.abandon();
-        if (view.isStarted() && (disabled || view.getCamelContext().isSuspended())) {
+        if (view.isStarted() && (!mayCompete() || view.getCamelContext().isSuspended())) {
             current.disable(NOTHING_TO_DRAIN); // keeps observing the leader
         }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
+import java.util.Map;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.StatefulService;
 import org.apache.camel.cluster.CamelClusterService;
@@ -11,4 +12,10 @@ public interface ServiceSettings extends CamelClusterService, StatefulService, S
     String getHealthCheckMode();
 
     long getResignWhenIdle();
+
+    boolean isBalance();
+
+    int getWeight();
+
+    Map<String, String> getPartitions();
 }

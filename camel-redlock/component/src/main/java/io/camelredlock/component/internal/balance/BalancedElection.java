@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import java.util.Optional;
+
+/** This member's part in the election of one namespace, as the {@link Balancer} needs it. */
+public interface BalancedElection {
+
+    String namespace();
+
+    /** Whether a route or other code uses the namespace, and the context is not about to stop. */
+    boolean isInUse();
+
+    /** Whether an operator has disabled the namespace on this member, or the member has resigned from it. */
+    boolean isDisabled();
+
+    boolean isLeading();
+
+    /** Whether this member has given the leadership up and waits for its work to end. */
+    boolean isDraining();
+
+    /** The leader according to the election itself; empty while the member relies on its group for that. */
+    Optional<String> observedLeader();
+
+    /** Has no effect while this member leads. */
+    void assign(Assignment assignment);
+
+    /** Releases the leadership once the work has drained, and observes from then on. */
+    void giveUp();
+}

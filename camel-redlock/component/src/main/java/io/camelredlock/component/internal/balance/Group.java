@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import io.camelredlock.core.Membership;
+import io.camelredlock.core.Redlock;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The balancing members that run the same namespaces. Each publishes what it leads, so that one command per member
+ * tells all of them who leads. Not thread-safe.
+ */
+final class Group {
+
+    /** Every member reads the list after each change, so a member announces its gains and losses in batches. */
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
+
+    private final List<String> namespaces;
+    private final String self;
+    private final Membership list;
+    private final Runnable changed;
+    private CompletableFuture<Void> read = new CompletableFuture<>();
+    private @Nullable Peer published;
+    private long publishedNanos;
+
+    /** The namespaces are sorted. */
+    Group(Redlock engine, List<String> namespaces, Runnable changed) {
+        this.namespaces = namespaces;
+        this.self = engine.options().memberId();
+        this.changed = changed;
+        this.list = engine.membership().group(nameOf(namespaces));
+        list.watch(changed);
+    }
+
+    private static String nameOf(List<String> namespaces) {
+        String all = namespaces.stream().map(name -> name.length() + ":" + name).collect(Collectors.joining());
+        return UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    List<String> namespaces() {
+        return namespaces;
+    }
+
+    /** Joins the group or updates this member's entry. The version must rise with each call. */
+    void publish(GroupEntry entry, long nowNanos) {
+        Peer peer = entry.peer();
+        boolean newTerms = published == null || !published.terms().equals(peer.terms());
+        if (newTerms || (!peer.equals(published) && nowNanos - publishedNanos >= SHORTEST_PAUSE.toNanos())) {
+            published = peer;
+            publishedNanos = nowNanos;
+            CompletableFuture<Void> listed = list.joinAs(entry.text()).toCompletableFuture();
+            if (newTerms) {
+                read = listed;
+                listed.thenRun(changed);
+            }
+        }
+    }
+
+    /** Whether the nodes have answered since this member joined or regained them. Until then it would seem to be alone. */
+    boolean isRead() {
+        return read.isDone();
+    }
+
+    List<Peer> others() {
+        return list.members().stream()
+                .flatMap(text -> GroupEntry.parse(text, namespaces.size()).stream())
+                .filter(entry -> !entry.peer().id().equals(self))
+                .collect(Collectors.toMap(
+                        entry -> entry.peer().id(),
+                        entry -> entry,
+                        BinaryOperator.maxBy(Comparator.comparingLong(GroupEntry::version))))
+                .values()
+                .stream()
+                .map(GroupEntry::peer)
+                .toList();
+    }
+
+    void leave() {
+        list.unwatch(changed);
+        list.leave();
+    }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the option {@code partitions}. */
+final class Partitions {
+
+    private static final int MOST = 10_000;
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+");
+
+    /** A name becomes part of a URI, so it must not contain what Camel would interpret there. */
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}._@/-]+");
+
+    /** Spring Boot and Camel turn a YAML list into one key per item. */
+    private static final Pattern INDEX = Pattern.compile("(\\.\\d+|\\[\\d+])$");
+
+    private Partitions() {}
+
+    /** Returns the names of the partitions by template. Throws {@link IllegalArgumentException} for a bad value. */
+    static Map<String, List<String>> parse(Map<String, ?> option) {
+        Map<String, List<String>> byTemplate = new TreeMap<>();
+        option.forEach((key, value) -> {
+            String template = INDEX.matcher(key).replaceFirst("");
+            String text = value == null ? "" : value.toString().strip();
+            byTemplate
+                    .computeIfAbsent(template, first -> new ArrayList<>())
+                    .addAll(template.equals(key) ? names(template, text) : List.of(text));
+        });
+        byTemplate.forEach(Partitions::check);
+        return byTemplate;
+    }
+
+    private static List<String> names(String template, String text) {
+        if (!NUMBER.matcher(text).matches()) {
+            return Stream.of(text.replaceFirst(",$", "").split(",", -1))
+                    .map(String::strip)
+                    .toList();
+        }
+        double count = Double.parseDouble(text);
+        if (count < 1 || count > MOST) {
+            throw refused(
+                    template,
+                    "is " + text + ", but a number of partitions must be between 1 and " + MOST
+                            + ". For one partition of that name, add a comma");
+        }
+        return IntStream.range(0, (int) count).mapToObj(Integer::toString).toList();
+    }
+
+    private static void check(String template, List<String> names) {
+        Set<String> seen = new HashSet<>();
+        for (String name : names) {
+            if (!NAME.matcher(name).matches()) {
+                throw refused(
+                        template,
+                        "has the name '" + name + "'. Give a number, or names of letters, digits and . _ @ / - with"
+                                + " commas between them");
+            }
+            if (!seen.add(name)) {
+                throw refused(template, "has the name '" + name + "' twice");
+            }
+        }
+    }
+
+    private static IllegalArgumentException refused(String template, String problem) {
+        return new IllegalArgumentException("partitions." + template + " " + problem);
+    }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import java.util.BitSet;
+
+/**
+ * What one member tells its group. A bit stands for the namespace at that position in the group's sorted list. Nobody
+ * changes the sets.
+ *
+ * @param declines the namespaces for which the member cannot compete, for example because an operator disabled them
+ */
+record Peer(String id, int weight, BitSet leads, BitSet declines) {
+
+    boolean accepts(int namespace) {
+        return !declines.get(namespace);
+    }
+
+    /** Returns what stays the same while namespaces move. */
+    Peer terms() {
+        return new Peer(id, weight, new BitSet(), declines);
+    }
+}

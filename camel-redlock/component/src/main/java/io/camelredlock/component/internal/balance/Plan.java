@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/**
+ * The rule that decides what a member takes and gives up: a pure function of its {@link Situation}. Members that know
+ * the same deal the leaderless namespaces out in the same way, so each namespace has one taker without a coordinator.
+ *
+ * @param shares how many namespaces each member should lead
+ * @param take the leaderless namespaces that fall to this member
+ * @param offers the namespaces of this member that a member below its share would take
+ * @param surplus how many of the offers this member should give up
+ */
+record Plan(Map<String, Integer> shares, BitSet leaderless, BitSet take, BitSet offers, int surplus) {
+
+    static Plan of(Situation situation) {
+        Peer self = situation.self();
+        List<Peer> members = situation.members();
+        Map<String, Integer> loads = new HashMap<>();
+        BitSet leaderless = new BitSet();
+        leaderless.set(0, situation.namespaces());
+        leaderless.andNot(situation.draining());
+        situation.leaders().forEach((namespace, leader) -> {
+            loads.merge(leader, 1, Integer::sum);
+            leaderless.clear(namespace);
+        });
+        Map<String, Integer> shares = Shares.of(situation.namespaces(), members, loads);
+        ToIntFunction<Peer> room = member -> shares.getOrDefault(member.id(), 0) - loads.getOrDefault(member.id(), 0);
+
+        BitSet take = new BitSet();
+        leaderless.stream()
+                .forEach(namespace -> taker(namespace, members, room).ifPresent(taker -> {
+                    loads.merge(taker.id(), 1, Integer::sum);
+                    take.set(namespace, taker.id().equals(self.id()));
+                }));
+
+        List<Peer> lacking =
+                members.stream().filter(member -> room.applyAsInt(member) > 0).toList();
+        BitSet offers = new BitSet();
+        self.leads().stream()
+                .filter(namespace -> lacking.stream().anyMatch(member -> member.accepts(namespace)))
+                .forEach(offers::set);
+        int surplus =
+                Math.min(-room.applyAsInt(self), lacking.stream().mapToInt(room).sum());
+        return new Plan(shares, leaderless, take, offers, Math.max(0, surplus));
+    }
+
+    /** The first member below its share. If all those decline, the least overloaded member, and a standby last. */
+    private static Optional<Peer> taker(int namespace, List<Peer> members, ToIntFunction<Peer> room) {
+        List<Peer> willing =
+                members.stream().filter(member -> member.accepts(namespace)).toList();
+        return willing.stream()
+                .filter(member -> room.applyAsInt(member) > 0)
+                .findFirst()
+                .or(() -> willing.stream()
+                        .max(Comparator.comparing((Peer member) -> member.weight() > 0)
+                                .thenComparingInt(room)));
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Decides when one member acts on its {@link Plan}. The caller supplies the time. Not thread-safe. */
+final class Planner {
+
+    /**
+     * What the member does next.
+     *
+     * @param compete the namespaces that it keeps or competes for
+     * @param stuck whether it keeps its surplus, because nobody took what it gave up
+     */
+    record Step(Map<String, Integer> shares, BitSet compete, BitSet giveUp, boolean stuck) {}
+
+    private final long ttlNanos;
+    private final Map<Integer, Long> leaderlessSince = new HashMap<>();
+    private final Set<Integer> oldestFirst = new LinkedHashSet<>();
+    private final BitSet moving = new BitSet();
+    private List<Peer> group = List.of();
+    private long calmSince;
+    private boolean stuck;
+
+    Planner(Duration ttl) {
+        this.ttlNanos = ttl.toNanos();
+    }
+
+    Step next(Situation situation, long nowNanos) {
+        noteChanges(situation, nowNanos);
+        Plan plan = Plan.of(situation);
+        BitSet overdue = overdue(plan.leaderless(), nowNanos);
+        moving.stream()
+                .filter(namespace -> !plan.leaderless().get(namespace)
+                        && !situation.draining().get(namespace))
+                .boxed()
+                .toList()
+                .forEach(moving::clear);
+        stuck |= moving.intersects(overdue);
+
+        BitSet giveUp = new BitSet();
+        if (!stuck && nowNanos - calmSince >= ttlNanos) {
+            // The oldest go first, so that a namespace from which another member has just resigned stays here.
+            oldestFirst.stream()
+                    .filter(plan.offers()::get)
+                    .limit(plan.surplus())
+                    .forEach(giveUp::set);
+            moving.or(giveUp);
+        }
+        BitSet compete = new BitSet();
+        List.of(situation.self().leads(), plan.take(), overdue).forEach(compete::or);
+        compete.andNot(giveUp);
+        return new Step(plan.shares(), compete, giveUp, stuck);
+    }
+
+    /** A change of the group or a gain postpones all moves, so that members that start together cause one wave. */
+    private void noteChanges(Situation situation, long nowNanos) {
+        List<Peer> terms = situation.members().stream().map(Peer::terms).toList();
+        if (!terms.equals(group)) {
+            group = terms;
+            calmSince = nowNanos;
+            stuck = false;
+            moving.clear();
+        }
+        BitSet leads = situation.self().leads();
+        oldestFirst.removeIf(namespace -> !leads.get(namespace));
+        if (oldestFirst.addAll(leads.stream().boxed().toList())) {
+            calmSince = nowNanos;
+        }
+    }
+
+    /** The namespaces whose taker has had half a ttl. Every member competes for them. */
+    private BitSet overdue(BitSet leaderless, long nowNanos) {
+        leaderlessSince.keySet().removeIf(namespace -> !leaderless.get(namespace));
+        BitSet overdue = new BitSet();
+        leaderless.stream()
+                .filter(namespace ->
+                        nowNanos - leaderlessSince.computeIfAbsent(namespace, first -> nowNanos) >= ttlNanos / 2)
+                .forEach(overdue::set);
+        return overdue;
+    }
+}

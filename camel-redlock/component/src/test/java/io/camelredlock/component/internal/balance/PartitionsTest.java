@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The values of the option {@code partitions}. */
+final class PartitionsTest {
+
+    @Test
+    void readsNamesAndNumbers() {
+        assertThat(Partitions.parse(Map.of("names", " a, b/c ", "number", "3", "one", "4711,")))
+                .isEqualTo(
+                        Map.of("names", List.of("a", "b/c"), "number", List.of("0", "1", "2"), "one", List.of("4711")));
+    }
+
+    @Test
+    void joinsTheItemsOfAYamlList() {
+        assertThat(Partitions.parse(Map.of("tenant.0", "7", "tenant[1]", "acme"))
+                        .get("tenant"))
+                .containsExactlyInAnyOrder("7", "acme");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "0", "-3", "10001", "99999999999999999999", "a,,b", "a,a", "a b", "a:b", "a?delete=true"})
+    void refusesABadValueByName(String value) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Partitions.parse(Map.of("tenant", value)))
+                .withMessageStartingWith("partitions.tenant ");
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.balance;
+
+import static io.camelredlock.component.internal.balance.SimulatedGroup.TTL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.internal.balance.SimulatedGroup.Member;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Properties of the rule, on seeded random groups. The first seed has the largest group: 50 members, 1,000 namespaces. */
+final class PlannerTest {
+
+    static IntStream seeds() {
+        return IntStream.range(0, Boolean.getBoolean("redlock.long") ? 300 : 8);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void settlesOnTheSharesAfterJoinsAndDeaths(int seed) {
+        Random random = new Random(31L * seed);
+        int namespaces = seed == 0 ? 1_000 : sizeUpTo(1_000, random);
+        int most = seed == 0 ? 50 : sizeUpTo(50, random);
+        SimulatedGroup group = new SimulatedGroup(namespaces, random);
+        IntStream.range(0, most).forEach(number -> group.join(random.nextInt(4)));
+        for (int event = 0; event < 12; event++) {
+            IntStream.range(0, random.nextInt(TTL / 2)).forEach(tick -> group.tick());
+            List<Member> living = group.acting();
+            if (living.size() > 1 && (living.size() == most || random.nextBoolean())) {
+                group.kill(living.get(random.nextInt(living.size())));
+            } else {
+                group.join(random.nextInt(4));
+            }
+        }
+
+        assertThat(group.settle()).as("ticks, of which a ttl has %d", TTL).isLessThanOrEqualTo(5 * TTL);
+        assertEachHasItsShare(group, namespaces);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aJoinMovesOnlyTheNewMembersShareAndADeathMovesNothingElse(int seed) {
+        Random random = new Random(37L * seed);
+        int namespaces = sizeUpTo(200, random);
+        SimulatedGroup group = settled(namespaces, sizeUpTo(12, random), random);
+        int before = group.moves();
+
+        Member joined = group.join(1);
+        group.settle();
+
+        assertEachHasItsShare(group, namespaces);
+        int leastShare = namespaces / group.acting().size();
+        assertThat(group.moves() - before).isEqualTo(joined.leads.cardinality()).isEqualTo(leastShare);
+
+        group.kill(group.acting().get(0));
+        group.settle();
+
+        assertEachHasItsShare(group, namespaces);
+        assertThat(group.moves() - before).isEqualTo(leastShare);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void movesCeaseBesideMembersThatTakeNothingOrDecline(int seed) {
+        Random random = new Random(41L * seed);
+        int namespaces = sizeUpTo(200, random);
+        SimulatedGroup group = settled(namespaces, sizeUpTo(12, random), random);
+
+        group.join(1).acts = false;
+        Member choosy = group.join(1);
+        random.ints(namespaces, 0, namespaces).forEach(choosy.declines::set);
+
+        assertThat(group.settle()).isLessThan(50 * TTL);
+        assertThat(group.leaderless()).isZero();
+    }
+
+    private static SimulatedGroup settled(int namespaces, int members, Random random) {
+        SimulatedGroup group = new SimulatedGroup(namespaces, random);
+        IntStream.range(0, members).forEach(number -> group.join(1));
+        group.settle();
+        return group;
+    }
+
+    /** Small sizes are as likely as large ones, because rounding matters most there. */
+    private static int sizeUpTo(int most, Random random) {
+        return (int) Math.round(Math.pow(most, random.nextDouble()));
+    }
+
+    private static void assertEachHasItsShare(SimulatedGroup group, int namespaces) {
+        assertThat(group.leaderless()).isZero();
+        int total = group.acting().stream().mapToInt(member -> member.weight).sum();
+        for (Member member : group.acting()) {
+            double exact = total == 0
+                    ? (double) namespaces / group.acting().size()
+                    : (double) namespaces * member.weight / total;
+            assertThat(member.leads.cardinality()).isBetween((int) Math.floor(exact), (int) Math.ceil(exact));
+        }
+    }
+}
