@@ -23,7 +23,7 @@ public class RedlockEndpointUriFactory extends org.apache.camel.support.componen
     private static final Set<String> SECRET_PROPERTY_NAMES;
     private static final Map<String, String> MULTI_VALUE_PREFIXES;
     static {
-        Set<String> props = new HashSet<>(19);
+        Set<String> props = new HashSet<>(21);
         props.add("bridgeErrorHandler");
         props.add("exceptionHandler");
         props.add("exchangePattern");
@@ -37,6 +37,8 @@ public class RedlockEndpointUriFactory extends org.apache.camel.support.componen
         props.add("minHold");
         props.add("onLost");
         props.add("operation");
+        props.add("period");
+        props.add("permits");
         props.add("resource");
         props.add("scope");
         props.add("separator");
