@@ -150,20 +150,22 @@ public final class Balancer {
     private void report(Planner.Step step, List<? extends BalancedElection> elections) {
         Map<String, Integer> before = shares;
         shares = step.shares();
-        if (!before.equals(step.shares())) {
+        if (before.size() != step.shares().size() || before.getOrDefault(engine.memberId(), 0) != ownShare()) {
             LOG.info(
-                    "This member's share is {} of {} namespaces. All shares: {}", ownShare(), elections.size(), shares);
+                    "Balancing in a group of {}: this member's share is {} of {} namespaces",
+                    step.shares().size(),
+                    ownShare(),
+                    elections.size());
         }
         if (!step.giveUp().isEmpty()) {
             LOG.info(
-                    "This member leads more than its share and hands {} over",
+                    "This member leads more than its share and hands over {} of its namespaces",
                     step.giveUp().cardinality());
         }
         if (step.stuck() && !stuck) {
             LOG.warn(
-                    "No member took the namespaces that this member handed over. It keeps its surplus until a member joins"
-                            + " or leaves. Check the members that lead less than their share: {}",
-                    shares);
+                    "No member took the namespaces that this member handed over, so it keeps its surplus until a member"
+                            + " joins or leaves. Check the members that lead less than their share");
         }
         stuck = step.stuck();
     }

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.balance.PartitionRoutes;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.EngineState;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.monitor.ServiceReport;
 import io.camelredlock.component.internal.routes.ContextWatch;
 import io.camelredlock.component.internal.routes.ViewReferences;
@@ -34,6 +35,7 @@ public final class ClusterViews implements ContextWatch.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViews.class);
     private static final int NAMED_IN_LOG = 10;
+    private static final Duration SILENT_DRAIN = Duration.ofSeconds(1);
 
     private final ServiceSettings service;
     private final PartitionRoutes partitions;
@@ -129,7 +131,7 @@ public final class ClusterViews implements ContextWatch.Listener {
     public void contextStopping() {
         if (member.engineIfOpen().isPresent() && !member.isLeaving()) {
             member.beginLeaving();
-            logDrain();
+            member.engine().schedule(SILENT_DRAIN, this::logDrain);
             elections.values().forEach(NamespaceElection::leaveWithContext);
             member.balancer().ifPresent(Balancer::wake);
         }
@@ -137,8 +139,8 @@ public final class ClusterViews implements ContextWatch.Listener {
 
     private void logDrain() {
         List<String> led = elections.values().stream()
-                .filter(NamespaceElection::isLeading)
-                .map(NamespaceElection::namespace)
+                .filter(election -> election.fencingToken().isPresent())
+                .map(election -> SafeText.line(election.namespace()))
                 .sorted()
                 .toList();
         if (!led.isEmpty()) {

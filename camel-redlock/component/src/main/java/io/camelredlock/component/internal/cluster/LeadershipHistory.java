@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.cluster;
 import io.camelredlock.component.RedlockClusterEvent;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
+import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.routes.IdleRoutes;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
@@ -30,6 +31,8 @@ final class LeadershipHistory implements ElectionListener {
     private final ViewListeners listeners;
     private final AtomicInteger transitions = new AtomicInteger();
     private volatile String lastLoss = "";
+    private volatile long followedSinceNanos = System.nanoTime();
+    private String followed = "";
     private boolean leads;
     private Optional<String> announced = Optional.empty();
 
@@ -45,21 +48,22 @@ final class LeadershipHistory implements ElectionListener {
     }
 
     NamespaceReport report(
-            AbstractCamelClusterView view,
-            LeaderState state,
-            OptionalLong token,
-            Duration remaining,
-            boolean disabled) {
+            AbstractCamelClusterView view, LeaderState state, Optional<LeaderElection> election, boolean disabled) {
         String namespace = view.getNamespace();
+        OptionalLong token = election.map(LeaderElection::heldFencingToken).orElse(OptionalLong.empty());
+        Duration age = election.filter(known -> known.leader().equals(Optional.of(state.leader())))
+                .flatMap(LeaderElection::leaderAge)
+                .orElse(Duration.ofNanos(System.nanoTime() - followedSinceNanos)); // the balancer named the leader
         return new NamespaceReport(
                 namespace,
                 state.leads() ? Role.LEADER : roleOfOther(view, token, disabled),
                 state.leader(),
                 token.orElse(0),
-                remaining.toMillis(),
+                election.map(LeaderElection::remaining).orElse(Duration.ZERO).toMillis(),
                 transitions(),
                 lastLoss,
-                state.leads() ? IdleRoutes.of(view.getCamelContext(), namespace) : List.of());
+                state.leads() ? IdleRoutes.of(view.getCamelContext(), namespace) : List.of(),
+                state.leader().isEmpty() ? 0 : age.toMillis());
     }
 
     private static Role roleOfOther(AbstractCamelClusterView view, OptionalLong token, boolean disabled) {
@@ -94,8 +98,17 @@ final class LeadershipHistory implements ElectionListener {
     private synchronized void recordLeader(String namespace, Optional<String> leader) {
         if (!leader.equals(announced)) {
             announced = leader;
-            leader.ifPresent(id -> LOG.info("Member {} leads '{}'; this member follows", id, namespace));
+            leader.ifPresent(id -> follow(namespace, id));
             events.accept(RedlockClusterEvent.Kind.LEADER_CHANGED, "");
+        }
+    }
+
+    /** A leader that was only out of sight for a while is no news. */
+    private void follow(String namespace, String leader) {
+        if (!leader.equals(followed)) {
+            followed = leader;
+            followedSinceNanos = System.nanoTime();
+            LOG.info("Member {} leads '{}'; this member follows", SafeText.line(leader), SafeText.line(namespace));
         }
     }
 
@@ -109,6 +122,7 @@ final class LeadershipHistory implements ElectionListener {
         if (!leads && isLeading.getAsBoolean()) {
             leads = true;
             announced = Optional.of(member);
+            followed = "";
             transitions.incrementAndGet();
             events.accept(RedlockClusterEvent.Kind.GAINED, "");
         }

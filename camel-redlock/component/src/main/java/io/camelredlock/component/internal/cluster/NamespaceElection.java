@@ -113,7 +113,7 @@ public final class NamespaceElection implements BalancedElection {
     }
 
     public NamespaceReport report() {
-        return history.report(view, state(), fencingToken(), remaining(), disabled);
+        return history.report(view, state(), Optional.ofNullable(election), disabled);
     }
 
     public void start() {

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param transitions the number of this member's gains and losses
  * @param lastLoss the reason for the last loss; empty if there was none
  * @param idleRoutes the routes that do not work although this member leads
+ * @param leaderAgeMillis how long the leader has led, as far as this member has seen; 0 if there is none
  */
 public record NamespaceReport(
         String namespace,
@@ -24,7 +25,8 @@ public record NamespaceReport(
         long validityMillis,
         int transitions,
         String lastLoss,
-        List<String> idleRoutes) {
+        List<String> idleRoutes,
+        long leaderAgeMillis) {
 
     /** The role of this member in a namespace. */
     public enum Role {
@@ -47,6 +49,7 @@ public record NamespaceReport(
         map.put("namespace", namespace);
         map.put("role", role.word());
         map.put("leader", leader);
+        map.put("leaderAgeMillis", leaderAgeMillis);
         map.put("fencingToken", fencingToken);
         map.put("validityMillis", validityMillis);
         map.put("transitions", transitions);
@@ -60,8 +63,10 @@ public record NamespaceReport(
         String term = role == Role.LEADER
                 ? validityMillis + " ms left, fencing token " + fencingToken
                 : "leader " + (leader.isEmpty() ? "unknown" : leader);
+        String age = leader.isEmpty() ? "" : ", has led for " + leaderAgeMillis / 1000 + " s";
         String idle = idleRoutes.isEmpty() ? "" : ", ROUTES NOT STARTED " + idleRoutes;
         String loss = lastLoss.isEmpty() ? "" : ", last loss: " + lastLoss;
-        return namespace + ": " + role.word() + ", " + term + idle + ", transitions " + transitions + loss;
+        return SafeText.line(
+                namespace + ": " + role.word() + ", " + term + age + idle + ", transitions " + transitions + loss);
     }
 }
