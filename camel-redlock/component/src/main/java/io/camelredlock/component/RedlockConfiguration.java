@@ -25,7 +25,7 @@ public class RedlockConfiguration {
 
     @UriParam(
             description =
-                    "The Redis nodes, comma separated: host:port, redis-sentinel://s1,s2,s3#name or redis-cluster://host:port. Write rediss for TLS.")
+                    "The Redis nodes, comma separated: host:port, a URL with optional credentials and database, redis-sentinel://s1,s2,s3#name or redis-cluster://host:port. Write rediss for TLS. For tests, embedded starts a Redis.")
     private @Nullable String nodes;
 
     @UriParam(
@@ -89,7 +89,10 @@ public class RedlockConfiguration {
             label = "advanced")
     private @Nullable String clusterId;
 
-    @UriParam(description = "The prefix of all keys. May be empty.", label = "advanced", defaultValue = "redlock:")
+    @UriParam(
+            description = "The prefix of all keys. Give each application on one Redis its own. May be empty.",
+            label = "advanced",
+            defaultValue = "redlock:")
     private String keyPrefix = "redlock:";
 
     @UriParam(description = "The name of this member, made unique at each start. Defaults to host and process id.")

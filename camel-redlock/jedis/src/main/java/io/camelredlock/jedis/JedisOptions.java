@@ -2,8 +2,9 @@
 package io.camelredlock.jedis;
 
 import io.camelredlock.jedis.internal.script.ClusterId;
+import io.camelredlock.jedis.internal.topology.Login;
 import io.camelredlock.jedis.internal.topology.NodeUri;
-import io.camelredlock.jedis.internal.topology.NodeUriParser;
+import io.camelredlock.jedis.internal.topology.NodeUrls;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +19,8 @@ import redis.clients.jedis.RedisCredentialsProvider;
  *
  * @param nodes at least one of: a server ({@code host:port}, {@code redis://host:port}), a master behind Sentinel
  *     ({@code redis-sentinel://s1:26379,s2:26379,s3:26379#mymaster}), or, as the only entry, a Redis Cluster
- *     ({@code redis-cluster://host:port}). Write {@code rediss} instead of {@code redis} for TLS
+ *     ({@code redis-cluster://host:port}). Write {@code rediss} instead of {@code redis} for TLS. A URL may carry credentials
+ *     and a database ({@code redis://user:password@host:port/2}); the record moves them to their own components
  * @param previousNodes the old value of {@code nodes} during a rolling update. A lock then needs a majority of each list, which
  *     excludes clients that know only one of them. Remove it in a second update, once all clients have both. Empty by default
  * @param username the ACL user, the same on all nodes; empty for the default user
@@ -68,12 +70,18 @@ public record JedisOptions(
     private static final Duration LONGEST_ADDRESS_LAG = Duration.ofDays(1);
 
     public JedisOptions {
-        List<NodeUri> current = NodeUriParser.parse("nodes", nodes);
-        List<NodeUri> previous = NodeUriParser.parse("previousNodes", previousNodes);
+        NodeUrls currentUrls = new NodeUrls("nodes", nodes);
+        NodeUrls previousUrls = new NodeUrls("previousNodes", previousNodes);
+        List<NodeUri> current = currentUrls.entries();
+        List<NodeUri> previous = previousUrls.entries();
+        Login login = currentUrls.login(previousUrls, new Login(username, password, database));
+        username = login.username();
+        password = login.password();
+        database = login.database();
         nodes = current.stream().map(NodeUri::toString).toList();
         previousNodes = previous.stream().map(NodeUri::toString).toList();
         checkLists(current, previous);
-        Stream.concat(current.stream(), previous.stream()).forEach(uri -> checkTopology(uri, proxy, database));
+        Stream.concat(current.stream(), previous.stream()).forEach(uri -> checkTopology(uri, proxy, login.database()));
         checkCredentials(username, password, credentialsProvider);
         if (!sentinelUsername.isEmpty() && sentinelPassword.isEmpty()) {
             throw new IllegalArgumentException("sentinelUsername is set without sentinelPassword; set both or neither");
@@ -86,11 +94,7 @@ public record JedisOptions(
             throw new IllegalArgumentException(
                     "clientName '" + clientName + "' must consist of printable ASCII characters, without spaces");
         }
-        if (connectTimeout.compareTo(SHORTEST_CONNECT_TIMEOUT) < 0
-                || connectTimeout.compareTo(LONGEST_CONNECT_TIMEOUT) > 0) {
-            throw new IllegalArgumentException(
-                    "connectTimeout " + connectTimeout + " must lie in 1 ms to " + LONGEST_CONNECT_TIMEOUT);
-        }
+        checkConnectTimeout(connectTimeout);
         if (proxy) {
             checkProxy(username, database, protocol);
         }
@@ -173,10 +177,18 @@ public record JedisOptions(
     private static void checkCredentials(
             String username, String password, @Nullable RedisCredentialsProvider provider) {
         if (provider != null && !(username.isEmpty() && password.isEmpty())) {
-            throw new IllegalArgumentException("credentialsProvider replaces username and password; leave both out");
+            throw new IllegalArgumentException(
+                    "credentialsProvider replaces username and password; leave both out, also in the URLs of nodes");
         }
         if (!username.isEmpty() && password.isEmpty()) {
             throw new IllegalArgumentException("username is set without password; set both or neither");
+        }
+    }
+
+    private static void checkConnectTimeout(Duration timeout) {
+        if (timeout.compareTo(SHORTEST_CONNECT_TIMEOUT) < 0 || timeout.compareTo(LONGEST_CONNECT_TIMEOUT) > 0) {
+            throw new IllegalArgumentException(
+                    "connectTimeout " + timeout + " must lie in 1 ms to " + LONGEST_CONNECT_TIMEOUT);
         }
     }
 
@@ -198,12 +210,16 @@ public record JedisOptions(
     /** Lists the options, without secrets. */
     @Override
     public String toString() {
-        return "JedisOptions[nodes=" + nodes + ", previousNodes=" + previousNodes + ", username=" + username
-                + ", password="
-                + (password.isEmpty() ? "none" : "hidden") + ", database=" + database + ", clientName=" + clientName
+        return "JedisOptions[nodes=" + nodes + ", previousNodes=" + previousNodes + ", username=" + hidden(username)
+                + ", password=" + hidden(password) + ", database=" + database + ", clientName=" + clientName
                 + ", protocol=" + protocol + ", connectTimeout=" + connectTimeout + ", proxy=" + proxy + ", keyPrefix="
                 + keyPrefix
                 + ", clusterId=" + clusterId + ", addressLag=" + addressLag + ", sentinelUsername=" + sentinelUsername
                 + "]";
+    }
+
+    /** Also for the user name, because what precedes the {@code @} of a URL may be a password. */
+    private static String hidden(String secret) {
+        return secret.isEmpty() ? "none" : "hidden";
     }
 }

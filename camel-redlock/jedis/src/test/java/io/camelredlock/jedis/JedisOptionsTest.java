@@ -14,7 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class JedisOptionsTest {
 
@@ -43,8 +42,8 @@ class JedisOptionsTest {
                 "localhost:65536|1 to 65535",
                 "localhost:port|host:port",
                 "http://localhost:6379|host:port",
-                "redis://localhost:6379/2|database",
-                "redis://localhost:6379?x=y|host:port",
+                "localhost:6379/2|database",
+                "redis://localhost:6379?x=y|parameter 'x'",
                 "::1:6379|host:port",
                 "two words:6379|host:port",
                 "::1|in brackets",
@@ -59,7 +58,6 @@ class JedisOptionsTest {
                 "redis-sentinel://a,b,c#|name of its master",
                 "redis-sentinel://a,b,c/main|name of its master",
                 "redis-sentinel://a,rediss://b#m|name of its master",
-                "redis-sentinel://a,b/2#m|database",
                 "redis-sentinel://#m|blank",
                 "redis-sentinel://a,a:26379#m|twice",
                 "redis-sentinel://a,b#m,redis-sentinel://b,a#m|twice",
@@ -111,24 +109,6 @@ class JedisOptionsTest {
                 .withMessageContaining("nodes is empty");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "redis://me:secret@host:6379",
-                "me:secret@host:6379",
-                ":secret@host:6379",
-                "redis-sentinel://me:secret,x@host#m",
-                "redis://host:1?password=secret",
-                "redis://host:6379@secret"
-            })
-    void refusesCredentialsWithoutRepeatingThem(String nodes) {
-        assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> JedisOptions.builder().nodes("other:6379", nodes).build())
-                .withMessageContainingAll("username", "password")
-                .satisfies(refused -> assertThat(refused.getMessage()).doesNotContain("secret"));
-    }
-
     @Test
     void secretsAreNotShown() {
         JedisOptions options = JedisOptions.builder()
@@ -138,7 +118,7 @@ class JedisOptionsTest {
                 .sentinelPassword("open-sesame")
                 .build();
 
-        assertThat(options.toString()).contains("host:6379").contains("me").doesNotContain("open-sesame");
+        assertThat(options.toString()).contains("host:6379").doesNotContain("open-sesame");
     }
 
     @Test

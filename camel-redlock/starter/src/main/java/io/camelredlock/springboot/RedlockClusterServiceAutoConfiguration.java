@@ -19,6 +19,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.OnPropertyListCondition;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -57,6 +59,9 @@ final class RedlockClusterServiceAutoConfiguration {
             springData.applyTo(service, options.keySet());
         }
         service.setAttributes(properties.attributes());
+        Binder.get(environment)
+                .bind(RedlockClusterProperties.PREFIX + ".partitions", Bindable.mapOf(String.class, String.class))
+                .ifBound(service::setPartitions);
         // Spring creates the Camel context after this bean, so the configurer cannot look up references.
         RedlockClusterServiceConfigurer configurer = new RedlockClusterServiceConfigurer();
         options.forEach((name, text) -> {

@@ -27,7 +27,7 @@ final class ServiceRegistrationAutoConfiguration {
         return () -> contexts.ifUnique(context -> services.forEach(service -> add(service, context)));
     }
 
-    private static void add(RedlockClusterService service, CamelContext context) {
+    static void add(RedlockClusterService service, CamelContext context) {
         try {
             if (!context.hasService(service)) {
                 context.addService(service);

@@ -5,13 +5,20 @@ import io.camelredlock.component.RedlockConfiguration;
 import java.beans.PropertyDescriptor;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.camel.util.StringHelper;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.Environment;
 
 /**
@@ -28,12 +35,62 @@ final class SpringOptions {
     static Map<String, String> read(Environment environment, String prefix, Class<?> owner) {
         Binder binder = Binder.get(environment);
         Map<String, String> options = new LinkedHashMap<>();
-        Stream.of(owner, RedlockConfiguration.class)
-                .flatMap(type -> Stream.of(BeanUtils.getPropertyDescriptors(type)))
-                .filter(property -> property.getWriteMethod() != null && property.getPropertyType() != Map.class)
+        writable(owner)
+                .filter(property -> property.getPropertyType() != Map.class)
                 .map(PropertyDescriptor::getName)
                 .forEach(option -> bind(binder, prefix, option).ifBound(text -> options.put(option, text)));
         return options;
+    }
+
+    /** Returns the properties and variables below the prefix that set no option, as the user wrote them. */
+    static Stream<String> unknown(Environment environment, String prefix, Class<?> owner) {
+        ConfigurationPropertyName root = ConfigurationPropertyName.of(prefix);
+        return StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
+                .filter(IterableConfigurationPropertySource.class::isInstance)
+                .map(IterableConfigurationPropertySource.class::cast)
+                .flatMap(source -> source.stream()
+                        .filter(root::isAncestorOf)
+                        .map(source::getConfigurationProperty)
+                        .filter(Objects::nonNull)
+                        .filter(property -> !isRead(property, source, root, owner)))
+                .map(SpringOptions::asWritten)
+                .distinct();
+    }
+
+    private static boolean isRead(
+            ConfigurationProperty property,
+            IterableConfigurationPropertySource source,
+            ConfigurationPropertyName root,
+            Class<?> owner) {
+        ConfigurationPropertyName name = property.getName();
+        return name.equals(root.append("enabled"))
+                || writable(owner).anyMatch(option -> {
+                    ConfigurationPropertyName known = root.append(StringHelper.camelCaseToDash(option.getName()));
+                    // The variable ..._NODE_TIMEOUT is listed as node.timeout, but the source also finds it as
+                    // node-timeout.
+                    boolean isValue =
+                            letters(name).equals(letters(known)) && source.getConfigurationProperty(known) != null;
+                    boolean isElement =
+                            LISTS.contains(option.getName()) && letters(name).matches(letters(known) + "\\d+");
+                    return option.getPropertyType() == Map.class ? known.isAncestorOf(name) : isValue || isElement;
+                });
+    }
+
+    private static String letters(ConfigurationPropertyName name) {
+        return name.toString().replaceAll("[^a-z0-9]", "");
+    }
+
+    private static String asWritten(ConfigurationProperty property) {
+        return property.getOrigin() instanceof PropertySourceOrigin origin
+                ? origin.getPropertyName()
+                : property.getName().toString();
+    }
+
+    private static Stream<PropertyDescriptor> writable(Class<?> owner) {
+        return Stream.of(owner, RedlockConfiguration.class)
+                .flatMap(type -> Stream.of(BeanUtils.getPropertyDescriptors(type)))
+                .filter(property -> property.getWriteMethod() != null);
     }
 
     private static BindResult<String> bind(Binder binder, String prefix, String option) {

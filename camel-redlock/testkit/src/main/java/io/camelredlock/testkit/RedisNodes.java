@@ -2,6 +2,7 @@
 package io.camelredlock.testkit;
 
 import io.camelredlock.testkit.internal.replication.ClusterShards;
+import io.camelredlock.testkit.internal.replication.FreshNodes;
 import io.camelredlock.testkit.internal.replication.KnownEmpty;
 import io.camelredlock.testkit.internal.replication.SentinelShards;
 import io.camelredlock.testkit.internal.replication.Shards;
@@ -99,10 +100,7 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         return ofOneClient;
     }
 
-    /**
-     * Undoes all faults: thaws and restarts the nodes, empties them and marks them as at the start. It does not undo CONFIG SET or
-     * a promotion.
-     */
+    /** Undoes all faults but CONFIG SET and promotions: thaws and restarts the nodes, empties them and marks them as at the start. */
     public void recover() {
         links.forEach(NodeLinks::restore);
         if (shards != null) {
@@ -117,11 +115,13 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         if (shards != null) {
             KnownEmpty.mark(shards, keyPrefixes);
         }
+        FreshNodes.watch(this, links, keyPrefixes);
     }
 
     /** Stops all nodes, including frozen ones. */
     @Override
     public void close() {
+        FreshNodes.forget(this);
         links.forEach(NodeLinks::close);
         started.forEach(RedisNode::close);
         if (shards != null) {
@@ -226,7 +226,8 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
 
         /**
          * Marks the masters as known to be empty for engines with these key prefixes, in database 0, so that the first holder does
-         * not wait. The default is {@code redlock:}. Independent masters are marked only if redlock-jedis is on the class path.
+         * not wait. The default, {@code redlock:}, also covers engines of this JVM with any other prefix or database. Independent
+         * masters are marked only if redlock-jedis is on the class path.
          */
         public Builder knownEmptyFor(String... keyPrefixes) {
             this.keyPrefixes = List.of(keyPrefixes);

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import io.camelredlock.component.internal.options.EmbeddedRedis;
 import io.camelredlock.component.internal.options.EngineOptions;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -42,9 +45,12 @@ public final class CamelEngine {
     private final Executor events;
     private final Executor routes;
     private final ScheduledExecutorService timers;
+    private final Optional<EmbeddedRedis> embedded;
     private final Redlock redlock;
 
     public CamelEngine(CamelContextAware owner, EngineOptions options, Metrics metrics) {
+        embedded = options.embedded();
+        JedisOptions connection = embedded.map(EmbeddedRedis::start).orElse(options.connection());
         threads = owner.getCamelContext().getExecutorServiceManager();
         timers = threads.newScheduledThreadPool(owner, "RedlockTimers", pool(1));
         ExecutorService callbacks = threads.newThreadPool(owner, "RedlockCallbacks", pool(CALLBACK_THREADS));
@@ -53,11 +59,7 @@ public final class CamelEngine {
         events = executor(owner, "RedlockEvents", 1, 1);
         routes = executor(owner, "RedlockRoutes", ROUTE_THREADS, Integer.MAX_VALUE);
         redlock = JedisRedlock.connect(
-                options.connection(),
-                options.rules(),
-                task -> threads.newThread("RedlockNode", task),
-                callbacks,
-                metrics);
+                connection, options.rules(), task -> threads.newThread("RedlockNode", task), callbacks, metrics);
     }
 
     private Executor executor(Object owner, String name, int usual, int max) {
@@ -138,6 +140,7 @@ public final class CamelEngine {
     /** Releases all leases and disconnects, which blocks as {@link Redlock#close} does. Then ends the threads. */
     public void close() {
         redlock.close();
+        embedded.ifPresent(EmbeddedRedis::stop);
         pools.forEach(threads::shutdown);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import io.camelredlock.component.internal.options.BeanOptions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.camel.CamelContext;
@@ -27,6 +28,8 @@ public final class ComponentOptions extends OptionConfigurer {
             given.forEach((option, earlier) -> super.configure(context, target, option, earlier, true));
         } else if (isKnown) {
             given.put(name, value);
+        } else {
+            new BeanOptions(target.getClass()).warnOfUnknown(name);
         }
         return isKnown;
     }

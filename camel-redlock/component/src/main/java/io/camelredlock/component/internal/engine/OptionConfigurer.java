@@ -43,7 +43,7 @@ public class OptionConfigurer extends PropertyConfigurerSupport
     public boolean configure(
             @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
         if (context != null) {
-            maskIfSecret(context, name);
+            maskIfSecret(context, name, value);
         }
         // Trimming would separate this member from running members that have the same value.
         if (name.matches("(?i)keyPrefix|clusterId") && String.valueOf(value).matches(".*(\\s#.*|[\\s\"'])")) {
@@ -66,9 +66,11 @@ public class OptionConfigurer extends PropertyConfigurerSupport
     }
 
     /** Keeps secrets out of camel-main's startup summary, which masks only the names that Camel's own components use. */
-    private static void maskIfSecret(CamelContext context, String option) {
+    private static void maskIfSecret(CamelContext context, String option, Object value) {
         String keyword = option.toLowerCase(Locale.ROOT);
-        if (!SECRETS_UNKNOWN_TO_CAMEL.contains(keyword)) {
+        boolean hasCredentials =
+                keyword.endsWith("nodes") && String.valueOf(value).contains("@");
+        if (!hasCredentials && !SECRETS_UNKNOWN_TO_CAMEL.contains(keyword)) {
             return;
         }
         try {

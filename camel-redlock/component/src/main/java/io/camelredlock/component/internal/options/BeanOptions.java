@@ -62,13 +62,17 @@ public final class BeanOptions implements PropertyConfigurer, PropertyConfigurer
         return setters.keySet();
     }
 
+    public void warnOfUnknown(String name) {
+        LOG.warn("{}: {}", bean.getSimpleName(), UnknownOption.describe(name, names()));
+    }
+
     /** Warns of an unknown option, because Camel ignores it unless the binding is mandatory. */
     @Override
     public boolean configure(
             @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
         Method setter = setters.get(name);
         if (setter == null) {
-            LOG.warn("{} has no option '{}'; its options are {}", bean.getSimpleName(), name, names());
+            warnOfUnknown(name);
             return false;
         }
         Class<?> type = setter.getParameterTypes()[0];

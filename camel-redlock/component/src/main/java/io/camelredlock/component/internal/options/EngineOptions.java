@@ -9,31 +9,45 @@ import io.camelredlock.jedis.JedisOptionsBuilder;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.camel.CamelContext;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.support.jsse.SSLContextParameters;
+import org.apache.camel.util.ObjectHelper;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.DefaultRedisCredentials;
 
 /**
  * The validated options of an engine. An option that the user did not set stays unset, so the engine chooses its
  * default.
+ *
+ * @param embedded present for {@code nodes=embedded}; {@code connection} then lacks the address
  */
-public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
+public record EngineOptions(JedisOptions connection, RedlockOptions rules, Optional<EmbeddedRedis> embedded) {
 
     public static EngineOptions of(Supplier<RedlockConfiguration> current, SSLContextParametersAware owner) {
         RedlockConfiguration settings = current.get();
         JedisOptionsBuilder connection = connection(settings);
-        credentials(current, connection);
+        if (EmbeddedRedis.isAskedFor(settings.getNodes())) {
+            // These options come from the profile for production, and would lead to its servers or make the first lock
+            // wait.
+            connection
+                    .nodes(EmbeddedRedis.NOT_STARTED)
+                    .previousNodes()
+                    .credentialsProvider(null)
+                    .addressLag(null);
+            EmbeddedRedis redis = new EmbeddedRedis(owner.getCamelContext(), connection);
+            return new EngineOptions(connection.build(), rules(settings), Optional.of(redis));
+        }
         SSLContextParameters own = settings.getSslContextParameters();
         ifSet(
                 own != null ? own : owner.retrieveGlobalSslContextParameters(),
                 tls -> connection.sslSocketFactory(socketFactory(tls, owner.getCamelContext())));
-        return new EngineOptions(connection.build(), rules(settings));
+        return new EngineOptions(
+                withLivePassword(connection.build(), connection, current), rules(settings), Optional.empty());
     }
 
     private static SSLSocketFactory socketFactory(SSLContextParameters tls, CamelContext context) {
@@ -48,16 +62,19 @@ public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
         String nodes = settings.getNodes();
         if (nodes == null || nodes.isBlank()) {
             throw new IllegalArgumentException(
-                    "nodes is not set: give the addresses of the Redis nodes, host:port, comma separated");
+                    "nodes is not set: give the addresses of the Redis nodes, host:port or a URL, comma separated");
         }
         JedisOptionsBuilder options = JedisOptions.builder()
                 .nodes(nodes)
                 .database(settings.getDatabase())
+                .credentialsProvider(settings.getCredentialsProvider())
                 .protocol(settings.getProtocol())
                 .keyPrefix(settings.getKeyPrefix())
                 .hostnameVerifier(settings.getHostnameVerifier())
                 .connectTimeout(Duration.ofMillis(settings.getConnectTimeout()));
         ifSet(settings.getPreviousNodes(), list -> options.previousNodes(list));
+        ifSet(settings.getUsername(), options::username);
+        ifSet(settings.getPassword(), options::password);
         ifSet(settings.getSentinelUsername(), options::sentinelUsername);
         ifSet(settings.getSentinelPassword(), options::sentinelPassword);
         ifSet(settings.getAddressLag(), millis -> options.addressLag(Duration.ofMillis(millis)));
@@ -66,19 +83,28 @@ public record EngineOptions(JedisOptions connection, RedlockOptions rules) {
         return options;
     }
 
-    /** Passes a password as a provider, so that the running engine sees later changes of user and password. */
-    private static void credentials(Supplier<RedlockConfiguration> current, JedisOptionsBuilder options) {
+    /**
+     * Passes the option password as a provider, so that the running engine sees later changes of user and password.
+     * {@code checked} has the addresses without credentials, and what their URLs said.
+     */
+    private static JedisOptions withLivePassword(
+            JedisOptions checked, JedisOptionsBuilder options, Supplier<RedlockConfiguration> current) {
         RedlockConfiguration settings = current.get();
-        String password = Objects.requireNonNullElse(settings.getPassword(), "");
-        if (settings.getCredentialsProvider() == null && !password.isEmpty()) {
-            options.credentialsProvider(() -> {
-                RedlockConfiguration now = current.get();
-                return new DefaultRedisCredentials(now.getUsername(), now.getPassword());
-            });
-        } else {
-            options.password(password).credentialsProvider(settings.getCredentialsProvider());
-            ifSet(settings.getUsername(), options::username);
+        if (ObjectHelper.isEmpty(settings.getPassword())) {
+            return checked;
         }
+        String userOfUrl = ObjectHelper.isEmpty(settings.getUsername()) ? checked.username() : "";
+        return options.nodes(checked.nodes())
+                .previousNodes(checked.previousNodes())
+                .database(checked.database())
+                .username("")
+                .password("")
+                .credentialsProvider(() -> {
+                    RedlockConfiguration now = current.get();
+                    return new DefaultRedisCredentials(
+                            userOfUrl.isEmpty() ? now.getUsername() : userOfUrl, now.getPassword());
+                })
+                .build();
     }
 
     private static RedlockOptions rules(RedlockConfiguration settings) {

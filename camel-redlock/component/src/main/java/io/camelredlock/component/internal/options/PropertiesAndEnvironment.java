@@ -2,8 +2,8 @@
 package io.camelredlock.component.internal.options;
 
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -25,13 +25,16 @@ import org.slf4j.LoggerFactory;
 public final class PropertiesAndEnvironment {
 
     private static final Logger LOG = LoggerFactory.getLogger(PropertiesAndEnvironment.class);
+    private static final BeanOptions SERVICE = new BeanOptions(RedlockClusterService.class);
     private static final String PREFIX = "camel.cluster.redlock.";
     private static final String ATTRIBUTES = "attributes.";
+    private static final String PARTITIONS = "partitions.";
     private static final String VARIABLE_PREFIX = "CAMEL_CLUSTER_REDLOCK_";
 
     private final CamelContext context;
     private final Map<String, Object> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Object> attributes = new LinkedHashMap<>();
+    private final Map<String, String> partitions = new LinkedHashMap<>();
 
     public PropertiesAndEnvironment(CamelContext context, Map<String, String> environment, Properties system) {
         this.context = context;
@@ -58,21 +61,36 @@ public final class PropertiesAndEnvironment {
         if (options.isEmpty() || !isEnabled(enabled)) {
             return Optional.empty();
         }
+        refuseUnknownOptions();
         // Binding would fail on a placeholder that only the profile with the nodes defines.
-        RedlockClusterServiceConfigurer known = new RedlockClusterServiceConfigurer();
-        if (!options.containsKey("nodes")
-                && options.keySet().stream().allMatch(name -> known.getOptionType(name, true) != null)) {
+        if (!options.containsKey("nodes")) {
             LOG.warn("No cluster service created: {}nodes is missing, although {} are set", PREFIX, options.keySet());
             return Optional.empty();
         }
         RedlockClusterService service = new RedlockClusterService();
         service.setAttributes(attributes);
+        partitions.replaceAll((template, names) -> context.resolvePropertyPlaceholders(names));
+        service.setPartitions(partitions);
         PropertyBindingSupport.build()
                 .withMandatory(true)
                 .withIgnoreCase(true)
                 .withRemoveParameters(false)
                 .bind(context, service, options);
         return Optional.of(service).filter(bound -> bound.getNodes() != null);
+    }
+
+    /** Camel's own refusal would show the value, and not the nearest option. Under Spring Boot the starter has warned already. */
+    private void refuseUnknownOptions() {
+        if (context.getRegistry().lookupByName("redlockPropertyCheck") != null) {
+            return;
+        }
+        List<String> unknown = options.keySet().stream()
+                .filter(name -> SERVICE.getOptionType(name.replaceAll("^configuration\\.|[.\\[].*", ""), true) == null)
+                .map(name -> UnknownOption.describe(PREFIX + name, SERVICE.names()))
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw new IllegalArgumentException(String.join(". ", unknown));
+        }
     }
 
     /** Camel can look up Spring's properties but cannot list them. */
@@ -87,7 +105,7 @@ public final class PropertiesAndEnvironment {
         String option = variable.substring(VARIABLE_PREFIX.length())
                 .toLowerCase(Locale.ROOT)
                 .replace('_', '-');
-        return option.replaceFirst("^attributes-", ATTRIBUTES);
+        return option.replaceFirst("^(attributes|partitions)-", "$1.");
     }
 
     /** Iterates by name, because Camel's subclass of Properties supports no other way. */
@@ -100,6 +118,8 @@ public final class PropertiesAndEnvironment {
     private void read(String option, String value) {
         if (option.startsWith(ATTRIBUTES)) {
             attributes.put(option.substring(ATTRIBUTES.length()), value);
+        } else if (option.startsWith(PARTITIONS)) {
+            partitions.put(option.substring(PARTITIONS.length()), value);
         } else {
             options.put(StringHelper.dashToCamelCase(option), value);
         }

@@ -5,7 +5,6 @@ import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.jedis.JedisOptions;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedOptions {
 
-    private static final Set<String> NODE_LISTS = Set.of("nodes", "previousNodes");
     private static final BeanOptions OPTIONS = BeanOptions.CONFIGURATION;
     private static final RedlockConfiguration DEFAULTS = new RedlockConfiguration();
 
     private SharedOptions() {}
 
-    public static void check(RedlockConfiguration component, RedlockConfiguration service) {
+    public static void check(RedlockConfiguration givenToComponent, RedlockConfiguration givenToService) {
+        RedlockConfiguration service = normalized(givenToService, givenToService);
+        RedlockConfiguration component = normalized(givenToComponent, service);
         List<String> conflicts = OPTIONS.names().stream()
                 .filter(option -> differs(option, component, DEFAULTS) && differs(option, component, service))
                 .map(option -> describe(option, component, service))
@@ -33,25 +33,49 @@ public final class SharedOptions {
     }
 
     private static boolean differs(String option, RedlockConfiguration one, RedlockConfiguration other) {
-        return !Objects.equals(normalized(option, one), normalized(option, other));
+        return !Objects.equals(value(option, one), value(option, other));
     }
 
-    /** Lists of nodes are equal in any order and spelling. */
-    private static @Nullable Object normalized(String option, RedlockConfiguration configuration) {
-        Object value = OPTIONS.getOptionValue(configuration, option, false);
-        if (value instanceof String nodes && NODE_LISTS.contains(option)) {
-            return nodes.isBlank()
-                    ? null
-                    : new TreeSet<>(JedisOptions.builder().nodes(nodes).build().nodes());
+    private static @Nullable Object value(String option, RedlockConfiguration configuration) {
+        return OPTIONS.getOptionValue(configuration, option, false);
+    }
+
+    /**
+     * Copies the options with sorted lists of nodes in one spelling. Credentials and database move from the URLs to their options,
+     * so a message may show the lists.
+     */
+    private static RedlockConfiguration normalized(RedlockConfiguration given, RedlockConfiguration service) {
+        RedlockConfiguration copy = OPTIONS.configurationOf(given);
+        copy.setNodes(normalized(given.getNodes(), copy, service));
+        copy.setPreviousNodes(normalized(given.getPreviousNodes(), copy, service));
+        return copy;
+    }
+
+    private static @Nullable String normalized(
+            @Nullable String nodes, RedlockConfiguration owner, RedlockConfiguration service) {
+        if (nodes == null || nodes.isBlank()) {
+            return null;
         }
-        return value;
+        if (EmbeddedRedis.isAskedFor(nodes)) {
+            return "embedded";
+        }
+        // A URL may name a user whose password is an option of the service.
+        String password = owner.getPassword() == null ? service.getPassword() : owner.getPassword();
+        JedisOptions parsed = JedisOptions.builder()
+                .nodes(nodes)
+                .password(Objects.requireNonNullElse(password, ""))
+                .database(owner.getDatabase())
+                .build();
+        owner.setDatabase(parsed.database());
+        owner.setUsername(parsed.username().isEmpty() ? owner.getUsername() : parsed.username());
+        owner.setPassword(parsed.password().isEmpty() ? owner.getPassword() : parsed.password());
+        return new TreeSet<>(parsed.nodes()).toString();
     }
 
     private static String describe(String option, RedlockConfiguration component, RedlockConfiguration service) {
         boolean secret = option.matches("(?i).*(username|password|credentials|ssl).*");
         return secret
                 ? "another " + option
-                : option + " '" + normalized(option, component) + "' where the service has '"
-                        + normalized(option, service) + "'";
+                : option + " '" + value(option, component) + "' where the service has '" + value(option, service) + "'";
     }
 }

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.options;
 
 import static io.camelredlock.component.DeadNodes.dead;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,8 +9,6 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.jedis.WireProtocol;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,9 +20,11 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.main.Main;
 import org.apache.camel.main.MainHelper;
 import org.apache.camel.support.jsse.SSLContextParameters;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Isolated("sets system properties")
 @Tag("after-camel-4.14")
 final class PropertiesAndEnvironmentTest {
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
 
     private final Main main = new Main();
 
@@ -157,6 +159,21 @@ final class PropertiesAndEnvironmentTest {
     }
 
     @Test
+    void partitionsComeFromPropertiesAndVariables() throws Exception {
+        CamelContext context = started(Map.of());
+        Properties system = new Properties();
+        system.setProperty("camel.cluster.redlock.partitions.my-Tenant", "a,b");
+        Map<String, String> environment =
+                Map.of("CAMEL_CLUSTER_REDLOCK_NODES", dead(1), "CAMEL_CLUSTER_REDLOCK_PARTITIONS_SHARD", "3");
+
+        RedlockClusterService service = new PropertiesAndEnvironment(context, environment, system)
+                .service()
+                .orElseThrow();
+
+        assertThat(service.getPartitions()).isEqualTo(Map.of("my-Tenant", "a,b", "shard", "3"));
+    }
+
+    @Test
     void attributesMayComeFromTheEnvironment() throws Exception {
         Map<String, String> environment =
                 Map.of("CAMEL_CLUSTER_REDLOCK_NODES", dead(1), "CAMEL_CLUSTER_REDLOCK_ATTRIBUTES_DATA_CENTER", "north");
@@ -223,7 +240,8 @@ final class PropertiesAndEnvironmentTest {
     @Test
     void namesMisspelledNodes() {
         assertThatThrownBy(() -> started(Map.of("camel.cluster.redlock.node", dead(1))))
-                .hasStackTraceContaining("node=" + dead(1));
+                .satisfies(refusal -> assertThat(Throwables.getStackTrace(refusal))
+                        .containsAnyOf("node is not an option. The nearest option is nodes", "node=" + dead(1)));
     }
 
     @ParameterizedTest
@@ -280,15 +298,8 @@ final class PropertiesAndEnvironmentTest {
                 folder.resolve("app.properties"),
                 "\uFEFFcamel.cluster.redlock.ttl = 4s\r\ncamel.cluster.redlock.key-prefix = shop: # ours\r\n");
         main.setPropertyPlaceholderLocations("file:" + file);
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        PrintStream usual = System.err;
-        System.setErr(new PrintStream(log, true, UTF_8));
-        try {
-            started(Map.of("camel.cluster.redlock.nodes", dead(1)));
-        } finally {
-            System.setErr(usual);
-        }
+        started(Map.of("camel.cluster.redlock.nodes", dead(1)));
 
-        assertThat(log.toString(UTF_8)).contains("ttl is ignored", "byte order mark", "keyPrefix is [shop: # ours]");
+        assertThat(log.text()).contains("ttl is ignored", "byte order mark", "keyPrefix is [shop: # ours]");
     }
 }

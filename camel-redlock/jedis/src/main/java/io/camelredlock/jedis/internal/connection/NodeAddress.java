@@ -44,8 +44,8 @@ public record NodeAddress(String host, int port, boolean tls, List<String> certi
 
         Matcher form = FORM.matcher(address);
         if (!form.matches() || (form.group(1) == null && form.group(3) == null)) {
-            throw new IllegalArgumentException(option + ": '" + address
-                    + "' must be host:port, redis://host:port or rediss://host:port" + hint(address));
+            throw new IllegalArgumentException(option + ": " + shown(address)
+                    + " must be host:port, redis://host:port or rediss://host:port" + hint(address));
         }
         int port = Integer.parseInt(Objects.requireNonNullElse(form.group(3), DEFAULT_PORT));
         if (port < 1 || port > 65_535) {
@@ -55,6 +55,11 @@ public record NodeAddress(String host, int port, boolean tls, List<String> certi
         return new NodeAddress(form.group(2).replaceAll("[\\[\\]]", ""), port, "rediss".equals(form.group(1)));
     }
 
+    /** Other text may be a URL that was cut off before its {@code @}, and so end with a password. */
+    private static String shown(String address) {
+        return address.matches("[\\w.-]+(:\\d*(/\\d*)?)?") ? "'" + address + "'" : "each entry";
+    }
+
     private static String hint(String address) {
         if (address.contains(" ")) {
             return "; separate several addresses by commas";
@@ -62,7 +67,13 @@ public record NodeAddress(String host, int port, boolean tls, List<String> certi
         if (address.matches("[0-9a-f.]*:[0-9a-f.]*:[0-9a-f:.%]*")) {
             return "; write an IPv6 address in brackets, as in [::1]:6379";
         }
-        return address.matches("[^:/]+") ? "; the port is missing" : "; a database is an option of its own";
+        if (address.matches("[^/]+/\\d+")) {
+            return "; a database is an option of its own, or part of a URL such as redis://host:6379/2";
+        }
+        if (address.matches("rediss?://[^/]*/.+")) {
+            return "; only the number of a database may follow the address";
+        }
+        return address.matches("[^:/]+:?") ? "; the port is missing" : "";
     }
 
     /**

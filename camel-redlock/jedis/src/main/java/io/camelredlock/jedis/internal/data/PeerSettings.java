@@ -119,7 +119,8 @@ public final class PeerSettings {
         return elsewhere.isEmpty()
                 ? ""
                 : "its clients differ in " + about.strip() + ": here " + values(about, ours) + ", elsewhere "
-                        + elsewhere + "; " + advice;
+                        + elsewhere + "; " + advice
+                        + ". If the others belong to another application, give this one its own keyPrefix";
     }
 
     private static String values(String about, List<String> notes) {

@@ -24,13 +24,12 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
             Pattern.compile("(.*)\\|(\\d{1,9})\\|(\\d{1,18})\\|([0-9.E-]{1,30})", Pattern.DOTALL);
 
     private static final String CLUSTER_ADVICE =
-            "; a clusterId that is not set follows from nodes as written, so localhost and 127.0.0.1 make two: write the"
-                    + " same addresses in every client or set the same clusterId; only if the list of nodes is being changed,"
-                    + " set previousNodes";
+            ". The default clusterId is a hash of nodes, in which localhost and 127.0.0.1 differ: write the same addresses"
+                    + " in all members, or set the same clusterId. While you change the list of nodes, set previousNodes";
 
     private static final String TTL_ADVICE =
-            "; set the same maxTtl in all members, and to change it set previousMaxTtl. Without"
-                    + " maxTtl, ttls of 5 to 20 s mix, but none may exceed that of a member that runs 0.1.0, sets maxTtl or is strict";
+            ". Use a ttl of 5 to 20 s without maxTtl, or set the same maxTtl in all members; while you change it, set"
+                    + " previousMaxTtl. No ttl may exceed that of a member that runs 0.1.0, sets maxTtl or is strict";
 
     public static Optional<Fingerprint> parse(String text) {
         Matcher parts = TEXT.matcher(text);
@@ -62,11 +61,12 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
     /** Explains to an operator why a node that stores {@code theirs} refuses this member. */
     public String differencesTo(String theirs) {
         return parse(theirs)
-                .map(other -> "this node serves a cluster with " + String.join(", ", differences(other))
-                        + "; all its clients must agree, and the stored settings expire when nobody uses it for 3 maxTtl"
+                .map(other -> "other members use this Redis with " + String.join(", ", differences(other))
+                        + ". If they belong to another application, give this one its own keyPrefix. Otherwise align the"
+                        + " settings; Redis forgets theirs 3 times their maxTtl after they last used it"
                         + (clusterId.equals(other.clusterId) ? "" : CLUSTER_ADVICE)
                         + (maxTtlMillis == other.maxTtlMillis ? "" : TTL_ADVICE)
-                        + (scheme == other.scheme ? "" : "; to upgrade its members leave out no release between"))
+                        + (scheme == other.scheme ? "" : ". When you upgrade, leave out no release"))
                 .orElse("this node keeps a configuration that this version cannot read");
     }
 

@@ -20,8 +20,7 @@ public final class NodeUriParser {
 
     private static final Pattern SCHEME = Pattern.compile("(?i)redis(s?)[-+](sentinel|cluster)://");
 
-    /** Lettuce accepts the master's name in both forms. */
-    private static final Pattern MASTER_NAME = Pattern.compile("(?:#|\\?sentinelMasterId=)([^#?&\\s]+)$");
+    private static final Pattern MASTER_NAME = Pattern.compile("#([^#?&\\s]+)$");
 
     private static final String SENTINEL_FORM = "redis-sentinel://s1:26379,s2:26379,s3:26379#mymaster";
     private static final int SENTINEL_PORT = 26_379;
@@ -49,19 +48,15 @@ public final class NodeUriParser {
     }
 
     /**
-     * Reads and checks the value of an option.
+     * Reads and checks the addresses that {@code NodeUrls} has found in the value of an option.
      *
-     * @throws IllegalArgumentException names the option and the rule, and repeats no credentials
+     * @throws IllegalArgumentException names the option and the rule
      */
-    public static List<NodeUri> parse(String option, List<String> texts) {
+    static List<NodeUri> parse(String option, List<String> texts) {
         return new NodeUriParser(option, texts).entries();
     }
 
     private List<NodeUri> entries() {
-        // Checked first, because a password may contain a comma and a later message would repeat its first half.
-        if (parts.stream().anyMatch(part -> part.contains("@") || part.matches("(?i).*password=.*"))) {
-            throw refused("contains credentials; set the options username and password instead");
-        }
         List<NodeUri> entries = new ArrayList<>();
         while (!parts.isEmpty()) {
             entries.add(entry());
@@ -84,7 +79,9 @@ public final class NodeUriParser {
         }
         String part = parts.remove();
         if (part.contains("#") || part.startsWith("sentinel://")) {
-            throw refused("contains '" + part + "'; write a Sentinel group as " + SENTINEL_FORM);
+            throw refused(
+                    "contains a '#' or a Sentinel in a plain address; remove a comment, or write a Sentinel group as "
+                            + SENTINEL_FORM);
         }
         return new NodeUri(Kind.ADDRESS, List.of(NodeAddress.parse(option, part)), "");
     }
@@ -123,9 +120,8 @@ public final class NodeUriParser {
     }
 
     private NodeAddress address(String text, int defaultPort, boolean tls) {
-        String bare = text.replaceFirst("/0?$", "");
-        boolean lacksPort = bare.matches("\\[.*]|[^:/]+");
-        NodeAddress address = NodeAddress.parse(option, lacksPort ? bare + ":" + defaultPort : bare);
+        boolean lacksPort = text.matches("\\[.*]|[^:/]+");
+        NodeAddress address = NodeAddress.parse(option, lacksPort ? text + ":" + defaultPort : text);
         return new NodeAddress(address.host(), address.port(), tls);
     }
 

@@ -32,12 +32,17 @@ public final class KnownEmpty {
             String epoch = Long.toString(shards.epoch(shard));
             for (String tag : shards.tags(shard)) {
                 for (String prefix : keyPrefixes) {
-                    String base = prefix.replaceFirst(":$", "");
-                    String node = tag + (base.isEmpty() ? "redlock" : base) + "-node:";
+                    String node = tag + nodeKeys(prefix);
                     master.command("MSET", node + "marker", marker, node + "epoch", epoch);
                 }
             }
         });
+    }
+
+    /** The start of the keys in which an engine with this key prefix describes a node. */
+    static String nodeKeys(String keyPrefix) {
+        String base = keyPrefix.replaceFirst(":$", "");
+        return (base.isEmpty() ? "redlock" : base) + "-node:";
     }
 
     /** Lets redlock-jedis mark an independent master. That module is tested with this kit, hence the reflection. */

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.options;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.apache.camel.util.StringHelper;
+
+/** Explains a name that is no option. It never sees the value, which may be a misplaced password. Stateless. */
+final class UnknownOption {
+
+    /** What other Redis clients call these options. */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "(redis)?(hosts?|hostname|port|urls?|uris?|address|addresses|servers?|endpoints?)", "nodes",
+            "(ssl|tls)(enabled)?|(sentinel|cluster)(master|nodes)", "nodes",
+            "user", "username",
+            "pass|pwd|auth|secret", "password",
+            "db", "database",
+            "prefix|namespace", "keyPrefix");
+
+    private static final Set<String> OF_ONE_LOCK = Set.of("maxhold", "onlost");
+
+    private UnknownOption() {}
+
+    /** {@code name} is an option's name, or a whole property or variable. */
+    static String describe(String name, Collection<String> options) {
+        String typed = letters(name).replaceFirst("^camel(cluster|component)redlock(configuration)?", "");
+        String nearest = nearest(typed, options);
+        String message = name + " is not an option. The nearest option is " + StringHelper.camelCaseToDash(nearest);
+        if (OF_ONE_LOCK.contains(typed)) {
+            return message + ", but you can set this one for each lock, on the redlock: endpoint or the RedlockPolicy";
+        }
+        return nearest.equals("nodes")
+                ? message + ", which takes host:port or a URL such as rediss://host:6379"
+                : message;
+    }
+
+    private static String nearest(String typed, Collection<String> options) {
+        return SYNONYMS.entrySet().stream()
+                .filter(synonym -> typed.matches(synonym.getKey()) && options.contains(synonym.getValue()))
+                .map(Map.Entry::getValue)
+                .findAny()
+                .orElseGet(() -> options.stream()
+                        .filter(option -> !option.equals("camelContext"))
+                        .min(Comparator.comparingDouble(option -> difference(typed, letters(option))))
+                        .orElseThrow());
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    }
+
+    /** The Levenshtein distance as a share of the longer name, so that short options are not near to everything. */
+    private static double difference(String typed, String option) {
+        int[] row = new int[option.length() + 1];
+        Arrays.setAll(row, column -> column);
+        for (int line = 1; line <= typed.length(); line++) {
+            int diagonal = row[0];
+            row[0] = line;
+            for (int column = 1; column <= option.length(); column++) {
+                int replaced = diagonal + (typed.charAt(line - 1) == option.charAt(column - 1) ? 0 : 1);
+                diagonal = row[column];
+                row[column] = Math.min(replaced, Math.min(row[column], row[column - 1]) + 1);
+            }
+        }
+        return (double) row[option.length()] / Math.max(typed.length(), option.length());
+    }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.options;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** What the JVM logs during one test. The test's class must be {@code @Isolated}. */
+final class CapturedLog implements BeforeEachCallback, AfterEachCallback {
+
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    private final PrintStream usual = System.err;
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        System.setErr(new PrintStream(log, true, UTF_8));
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        System.setErr(usual);
+        usual.print(text());
+    }
+
+    String text() {
+        return log.toString(UTF_8);
+    }
+}

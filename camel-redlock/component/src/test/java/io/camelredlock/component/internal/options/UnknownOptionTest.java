@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.options;
+
+import static io.camelredlock.component.DeadNodes.dead;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.camelredlock.component.RedlockClusterService;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.camel.CamelContext;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.main.Main;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Isolated("reads the log")
+final class UnknownOptionTest {
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
+
+    @ParameterizedTest
+    @CsvSource({
+        "pasword, password",
+        "passwd, password",
+        "tttl, ttl",
+        "node, nodes",
+        "host, nodes",
+        "redis-url, nodes",
+        "ssl.enabled, nodes",
+        "db, database",
+        "prefix, key-prefix",
+        "timout, timeout",
+        "health-mode, health-check-mode",
+        "camel.cluster.redlock.take-ovr, takeover",
+        "CAMEL_COMPONENT_REDLOCK_NODE_TIMOUT, node-timeout",
+        "max-hold, 'max-ttl, but you can set this one for each lock'"
+    })
+    void namesTheNearestOption(String typed, String nearest) {
+        assertThat(UnknownOption.describe(typed, new BeanOptions(RedlockClusterService.class).names()))
+                .startsWith(typed + " is not an option. The nearest option is " + nearest);
+    }
+
+    /** Who refuses the property depends on the release of Camel, so the advice is in the log or in the exception. */
+    @ParameterizedTest
+    @ValueSource(strings = {"camel.cluster.redlock.", "camel.component.redlock."})
+    @Tag("after-camel-4.14")
+    void camelMainStopsAndNamesTheNearestOption(String prefix) {
+        Main main = new Main();
+        main.addInitialProperty(prefix + "nodes", dead(1));
+        main.addInitialProperty(prefix + "pasword", "x");
+        try {
+            assertThatThrownBy(main::start)
+                    .satisfies(refusal -> assertThat(refusal + log.text())
+                            .contains("pasword is not an option. The nearest option is password"));
+        } finally {
+            main.stop();
+        }
+    }
+
+    @Test
+    void refusesAMisspeltVariableWithoutItsValue() throws Exception {
+        Map<String, String> variables = Map.of("CAMEL_CLUSTER_REDLOCK_URL", "redis://:sesame@" + dead(1));
+        try (CamelContext context = new DefaultCamelContext()) {
+            assertThatThrownBy(new PropertiesAndEnvironment(context, variables, new Properties())::service)
+                    .hasMessageContaining("camel.cluster.redlock.url is not an option. The nearest option is nodes")
+                    .hasMessageNotContaining("sesame")
+                    .hasNoCause();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockClusterServiceConfigurer;
+import io.camelredlock.component.RedlockComponent;
+import org.apache.camel.spi.PropertyConfigurer;
+import org.apache.camel.spring.boot.CamelAutoConfiguration;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+
+/** Warns of misspelt properties, which Spring Boot ignores. It also runs without a cluster service, because a typo may be the reason. */
+@AutoConfiguration
+@ConditionalOnClass(CamelAutoConfiguration.class)
+final class PropertyCheckAutoConfiguration {
+
+    private PropertyCheckAutoConfiguration() {}
+
+    /**
+     * A post processor runs before any bean can fail for lack of the option. The component looks for the name of this bean, and then
+     * does not refuse an unknown variable itself.
+     */
+    @Bean
+    static BeanFactoryPostProcessor redlockPropertyCheck(Environment environment) {
+        return beans -> {
+            RedlockComponent component = new RedlockComponent();
+            warn(environment, RedlockComponentProperties.PREFIX, component, component.getComponentPropertyConfigurer());
+            warn(
+                    environment,
+                    RedlockClusterProperties.PREFIX,
+                    new RedlockClusterService(),
+                    new RedlockClusterServiceConfigurer());
+        };
+    }
+
+    /** A configurer warns of a name that it does not know, and names the nearest option. */
+    private static void warn(Environment environment, String prefix, Object owner, PropertyConfigurer configurer) {
+        SpringOptions.unknown(environment, prefix, owner.getClass())
+                .forEach(name -> configurer.configure(null, owner, name, "", false));
+    }
+}

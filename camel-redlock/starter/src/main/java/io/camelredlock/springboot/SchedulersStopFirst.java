@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.TaskScheduler;
+
+/**
+ * Lets running {@code @Scheduled} methods end before Camel stops, if the application uses the engine as a bean. Spring would stop Camel
+ * first, and the closing engine would release a lock while the method that acquired it still works.
+ */
+final class SchedulersStopFirst implements SmartLifecycle {
+
+    /** Camel's phase is one lower, so it stops next. */
+    private static final int PHASE = Integer.MAX_VALUE - 2048;
+
+    private final ConfigurableListableBeanFactory beans;
+    private final String engineBean;
+    private volatile boolean running;
+
+    SchedulersStopFirst(ConfigurableListableBeanFactory beans, String engineBean) {
+        this.beans = beans;
+        this.engineBean = engineBean;
+    }
+
+    @Override
+    public void start() {
+        running = true;
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+    }
+
+    /** Spring waits for the callback, at most for {@code spring.lifecycle.timeout-per-shutdown-phase}. */
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // None of these futures fails.
+    public void stop(Runnable callback) {
+        stop();
+        CompletableFuture.allOf(schedulers().map(SchedulersStopFirst::stopped).toArray(CompletableFuture<?>[]::new))
+                .thenRun(callback);
+    }
+
+    private Stream<SmartLifecycle> schedulers() {
+        return Stream.of(beans.getBeanNamesForType(TaskScheduler.class, false, false))
+                .filter(name -> beans.containsSingleton(engineBean))
+                .map(beans::getSingleton)
+                .filter(SmartLifecycle.class::isInstance)
+                .map(SmartLifecycle.class::cast)
+                .filter(SmartLifecycle::isRunning);
+    }
+
+    private static CompletableFuture<Boolean> stopped(SmartLifecycle scheduler) {
+        CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+        scheduler.stop(() -> stopped.complete(true));
+        return stopped;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public int getPhase() {
+        return PHASE;
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.testkit.internal.replication;
+
+import io.camelredlock.testkit.NodeLinks;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Marks masters as known to be empty for whatever key prefix and database an engine of this JVM turns out to use. It copies the
+ * marker of the default prefix, so a master that has lost its data, and with it that marker, still makes the engine wait. Thread-safe.
+ */
+public final class FreshNodes {
+
+    private static final String DEFAULT_PREFIX = "redlock:";
+    private static final Logger LOG = LoggerFactory.getLogger(FreshNodes.class);
+    private static final Pattern PORT = Pattern.compile(":\\d+(?=[,#]|$)");
+    private static final Map<RedisNodes, FreshNodes> WATCHED = new ConcurrentHashMap<>();
+
+    private record KeySpace(String prefix, int database) {}
+
+    private final RedisNodes masters;
+    private final List<NodeLinks> links;
+    private final Set<KeySpace> marked = new HashSet<>(Set.of(new KeySpace(DEFAULT_PREFIX, 0)));
+
+    private FreshNodes(RedisNodes masters, List<NodeLinks> links) {
+        this.masters = masters;
+        this.links = links;
+    }
+
+    /** Starts afresh for masters that have just been emptied and marked for these prefixes. {@code links} may grow later. */
+    public static void watch(RedisNodes nodes, List<NodeLinks> links, List<String> keyPrefixes) {
+        if (keyPrefixes.contains(DEFAULT_PREFIX)) {
+            WATCHED.put(nodes, new FreshNodes(nodes, links));
+        }
+    }
+
+    public static void forget(RedisNodes nodes) {
+        WATCHED.remove(nodes);
+    }
+
+    /** redlock-jedis calls this by reflection before an engine connects. Ports identify the nodes, because a host has many names. */
+    public static void prepare(String nodes, String keyPrefix, int database) {
+        List<String> wanted = ports(nodes);
+        WATCHED.values().stream()
+                .filter(fresh -> fresh.ports().anyMatch(wanted::contains))
+                .forEach(fresh -> fresh.markOnce(new KeySpace(keyPrefix, database)));
+    }
+
+    private Stream<String> ports() {
+        return Stream.concat(Stream.of(masters.addresses()), links.stream().map(NodeLinks::addresses))
+                .flatMap(addresses -> ports(addresses).stream());
+    }
+
+    private static List<String> ports(String addresses) {
+        return PORT.matcher(addresses).results().map(MatchResult::group).toList();
+    }
+
+    /** After the first engine, a missing marker means lost data. */
+    private synchronized void markOnce(KeySpace keys) {
+        if (marked.add(keys)) {
+            masters.stream().filter(node -> !node.isFrozen()).forEach(node -> mark(node, keys));
+        }
+    }
+
+    private static void mark(RedisNode master, KeySpace keys) {
+        String usual = KnownEmpty.nodeKeys(DEFAULT_PREFIX);
+        try (Jedis source = master.jedis();
+                Jedis target = master.jedis()) {
+            Set<String> found = new HashSet<>(source.keys("*" + usual + "marker"));
+            found.addAll(source.keys("*" + usual + "epoch"));
+            if (keys.database() != 0) {
+                target.select(keys.database());
+            }
+            found.forEach(key -> target.setnx(key.replace(usual, KnownEmpty.nodeKeys(keys.prefix())), source.get(key)));
+        } catch (JedisException fault) {
+            LOG.debug("Node {} stays unmarked for {}, so the first lock on it waits", master, keys, fault);
+        }
+    }
+}
