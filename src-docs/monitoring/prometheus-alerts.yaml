@@ -75,3 +75,39 @@ groups:
         annotations:
           summary: "The votes of {{ $labels.node }} take long"
           description: A vote that takes longer than nodeTimeout counts as none.
+      - alert: RedlockLockHeldLong
+        expr: redlock_lock_oldest_seconds > 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has held a lock for over an hour"
+          description: The holder may be stuck. The actuator endpoint, the MBean and the console name the lock and its route. Raise this limit if your jobs take longer.
+      - alert: RedlockLocksTimeOut
+        expr: sum by (service) (increase(redlock_lock_wait_seconds_count{result="timed_out"}[5m])) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Callers keep timing out while they wait for locks"
+          description: Their work did not run. Look for a stuck holder, or raise the option timeout.
+      - alert: RedlockTickFailed
+        expr: sum by (service, name) (increase(redlock_ticks_total{result="failed"}[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A run of the schedule {{ $labels.name }} failed"
+          description: No member repeats it. The log of the member that ran it has the exception.
+      - alert: RedlockTickDropped
+        expr: sum by (service, name) (increase(redlock_ticks_total{result="dropped"}[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A tick of the schedule {{ $labels.name }} was dropped"
+          description: A member gave up a waiting tick. Either the job takes longer than its period, Redis was unreachable, or the route stopped.
+      - alert: RedlockMarkUnwritten
+        expr: sum by (service, name) (increase(redlock_once_unwritten_total[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Finished work of {{ $labels.name }} was not marked as done"
+          description: That work may run again. Check whether Redis is full or unreachable.

@@ -66,6 +66,11 @@ public final class ManagedRedlockService {
                 .toList();
     }
 
+    @ManagedAttribute(description = "How many namespaces each member should lead; empty unless balance is set")
+    public Map<String, Integer> getShares() {
+        return service.report().shares();
+    }
+
     @ManagedAttribute(description = "The namespaces this member leads now")
     public List<String> getLeading() {
         return service.report().namespaces().stream()

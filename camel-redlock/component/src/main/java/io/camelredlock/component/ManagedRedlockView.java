@@ -2,7 +2,7 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.cluster.NamespaceElection;
-import java.time.Duration;
+import io.camelredlock.component.internal.monitor.ActionLog;
 import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedOperation;
 import org.apache.camel.api.management.ManagedResource;
@@ -11,12 +11,12 @@ import org.apache.camel.api.management.ManagedResource;
 @ManagedResource(description = "Redlock cluster view")
 public final class ManagedRedlockView {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-
     private final NamespaceElection election;
+    private final NamespaceActions actions;
 
     ManagedRedlockView(NamespaceElection election) {
         this.election = election;
+        this.actions = new NamespaceActions(election, ActionLog.JMX);
     }
 
     @ManagedAttribute(description = "The namespace")
@@ -32,6 +32,11 @@ public final class ManagedRedlockView {
     @ManagedAttribute(description = "The id of the leader; empty if unknown")
     public String getLeaderId() {
         return election.report().leader();
+    }
+
+    @ManagedAttribute(description = "How long the leader has led, as far as this member has seen, in ms")
+    public long getLeaderAgeMillis() {
+        return election.report().leaderAgeMillis();
     }
 
     @ManagedAttribute(description = "leader, follower, leaving, disabled or idle")
@@ -61,16 +66,16 @@ public final class ManagedRedlockView {
 
     @ManagedOperation(description = "Releases the leadership once the work has drained, then competes again")
     public void resign() {
-        election.resign(PAUSE);
+        actions.resignIfLeading();
     }
 
     @ManagedOperation(description = "Releases the leadership once the work has drained and stops competing")
     public void disable() {
-        election.setDisabled(true);
+        actions.disable();
     }
 
     @ManagedOperation(description = "Competes again")
     public void enable() {
-        election.setDisabled(false);
+        actions.enable();
     }
 }

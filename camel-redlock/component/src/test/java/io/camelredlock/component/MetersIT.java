@@ -6,19 +6,26 @@ import static io.camelredlock.component.TestMember.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.internal.engine.Counters;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.camel.util.json.JsonObject;
 import org.apache.camel.util.json.Jsoner;
@@ -46,6 +53,7 @@ final class MetersIT {
     void startMember(RedisNodes nodes) throws Exception {
         a = TestMember.of(nodes, "a");
         a.context.getRegistry().bind("meters", registry);
+        a.service.setBalance(true);
         a.start();
     }
 
@@ -119,6 +127,44 @@ final class MetersIT {
     }
 
     @Test
+    void timesWaitsAndHoldsOfLocksButNotOfLeaderships() throws Exception {
+        a.leading("orders");
+        Redlock engine = a.service.redlock();
+        assertThat(gauge("redlock.lock.oldest.seconds")).isZero();
+        Lease lease = engine.acquire(engine.request("order").autoExtend(true)).orElseThrow();
+
+        assertThat(engine.acquire(engine.request("order").timeout(Duration.ofMillis(300))))
+                .isEmpty();
+        assertThat(engine.tryAcquire("order")).isEmpty();
+        assertThat(gauge("redlock.lock.oldest.seconds")).isGreaterThan(0.2);
+        lease.release();
+
+        await().atMost(SOON).untilAsserted(() -> {
+            assertThat(Stream.of("acquired", "timed_out", "busy"))
+                    .allMatch(result -> waits(result).count() == 1);
+            assertThat(registry.get("redlock.lock.held").timer().count()).isEqualTo(1);
+        });
+        assertThat(waits("timed_out").totalTime(TimeUnit.MILLISECONDS)).isGreaterThan(200);
+        assertThat(registry.get("redlock.lock.held").timer().totalTime(TimeUnit.MILLISECONDS))
+                .isGreaterThan(200);
+        assertThat(gauge("redlock.lock.oldest.seconds")).isZero();
+    }
+
+    @Test
+    void countsByNameUpToALimit() {
+        Counters counters = a.service.views().member().engine().counters();
+        counters.prepare("report", Counters.Event.TICK_RAN, Counters.Event.TICK_FAILED);
+
+        counters.count(Counters.Event.TICK_FAILED, "report");
+        IntStream.range(0, 1_005).forEach(name -> counters.count(Counters.Event.DUPLICATE, "files-" + name));
+
+        assertThat(count("redlock.ticks", "name", "report", "result", "ran")).isZero();
+        assertThat(count("redlock.ticks", "name", "report", "result", "failed")).isEqualTo(1);
+        assertThat(registry.get("redlock.once.duplicates").functionCounters()).hasSize(1_001);
+        assertThat(count("redlock.once.duplicates", "name", "(other)")).isEqualTo(5);
+    }
+
+    @Test
     void metersAreGoneWithTheService() {
         assertThat(registry.getMeters()).isNotEmpty();
 
@@ -129,7 +175,7 @@ final class MetersIT {
 
     @Test
     void theDashboardShowsEveryMeterAndNothingElse() throws Exception {
-        a.leading("orders");
+        useAllFeatures();
         String dashboard = Files.readString(DASHBOARD);
 
         assertThat(((JsonObject) Jsoner.deserialize(dashboard)).containsKey("panels"))
@@ -143,7 +189,7 @@ final class MetersIT {
 
     @Test
     void alertsUseOnlyExistingMetersAndLabels() throws Exception {
-        a.leading("orders");
+        useAllFeatures();
         String alerts = Files.readString(ALERTS);
 
         assertThat(new Load(LoadSettings.builder().build()).loadFromString(alerts))
@@ -151,6 +197,20 @@ final class MetersIT {
         assertThat(namesIn(alerts)).hasSizeGreaterThan(5);
         assertThat(prometheusNames()).containsAll(namesIn(alerts));
         assertThat(labels()).containsAll(labelsIn(alerts));
+    }
+
+    /** Some meters appear only with the feature that they measure. */
+    private void useAllFeatures() throws Exception {
+        a.leading("orders");
+        a.service.views().member().engine().counters().prepare("orders", Counters.Event.values());
+    }
+
+    private Timer waits(String result) {
+        return registry.get("redlock.lock.wait").tag("result", result).timer();
+    }
+
+    private double count(String name, String... tags) {
+        return registry.get(name).tags(tags).functionCounter().count();
     }
 
     private double gauge(String name) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EngineMonitor {
 
-    private record Running(CamelEngine engine, Meters meters, QuorumWatch quorum) {}
+    private record Running(CamelEngine engine, Meters meters, QuorumWatch quorum, String label) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineMonitor.class);
 
@@ -43,8 +43,9 @@ public final class EngineMonitor {
         Meters meters = hasMicrometer ? MicrometerMeters.in(context, label) : new Meters();
         CamelEngine engine = new CamelEngine(owner, options, meters);
         meters.watch(engine.redlock());
+        engine.counters().setListener(meters::watch);
         QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
-        running = new Running(engine, meters, quorum);
+        running = new Running(engine, meters, quorum, label);
         quorum.start();
         return engine;
     }
@@ -59,9 +60,14 @@ public final class EngineMonitor {
         }
     }
 
-    /** The keys alternate between names and values. */
+    /** The keys alternate between names and values. The MBean of the engine's locks comes with the owner's. */
     public void registerMBean(Object mbean, String... keys) {
-        mbeans.register(owner.getCamelContext(), mbean, keys);
+        CamelContext context = owner.getCamelContext();
+        mbeans.register(context, mbean, keys);
+        Running open = running;
+        if (open != null) {
+            mbeans.register(context, new ManagedLocks(context, open.engine().redlock()), "locks", open.label());
+        }
     }
 
     /** Empty unless the engine is open. */

@@ -70,9 +70,9 @@ public record EngineState(
 
     /** Describes the engine in several lines. The owner adds its own state to the first. */
     String describe(String owner) {
-        StringBuilder text =
-                new StringBuilder("member " + member + (quorum ? ", quorum" : ", NO QUORUM") + owner + "\n");
-        nodes.forEach((node, state) -> text.append("  node " + node + ": " + state + "\n"));
+        StringBuilder text = new StringBuilder(
+                "member " + SafeText.line(member) + (quorum ? ", quorum" : ", NO QUORUM") + owner + "\n");
+        nodes.forEach((node, state) -> text.append("  node " + SafeText.line(node + ": " + state) + "\n"));
         takeoverWait.ifPresent(due -> text.append("  takeover wait: " + due.message() + "\n"));
         if (takeoverPending > 0) {
             text.append("  attempts that gave up before a takeover wait: " + takeoverPending + "\n");

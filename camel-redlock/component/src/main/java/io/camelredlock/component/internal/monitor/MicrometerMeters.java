@@ -59,6 +59,8 @@ final class MicrometerMeters extends Meters {
     // Indexed by the ordinals of the enums.
     private final List<List<Timer>> rounds;
     private final List<Counter> losses;
+    private final List<Timer> lockWaits;
+    private final Timer locksHeld;
     private final Timer waitsHeld;
     private final Timer waitsGivenUp;
 
@@ -66,6 +68,10 @@ final class MicrometerMeters extends Meters {
         this.registry = registry;
         this.tags = tags;
         this.rounds = Stream.of(Verb.values()).map(this::timersOf).toList();
+        this.lockWaits = Stream.of(Wait.values())
+                .map(result -> timer("lock.wait", "Time that callers waited for a lock", "result", word(result)))
+                .toList();
+        this.locksHeld = timer("lock.held", "Time that locks were held, recorded when they end");
         this.waitsHeld = timer("takeover.waits", WAITS, "result", "held");
         this.waitsGivenUp = timer("takeover.waits", WAITS, "result", "given_up");
         this.losses = Stream.of(Loss.Reason.values()).map(this::counterOf).toList();
@@ -101,6 +107,16 @@ final class MicrometerMeters extends Meters {
     }
 
     @Override
+    public void lockWait(Wait result, long nanos) {
+        lockWaits.get(result.ordinal()).record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void lockHeld(long nanos) {
+        locksHeld.record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
     public void takeoverWait(boolean held, long nanos) {
         (held ? waitsHeld : waitsGivenUp).record(nanos, TimeUnit.NANOSECONDS);
     }
@@ -116,6 +132,7 @@ final class MicrometerMeters extends Meters {
         Supplier<Collection<String>> states = () -> redlock.nodeConditions().values();
         gauge("leases", "Leases held now, including leaderships", tags, redlock::leases);
         gauge("waiters", "Running acquisitions, including those of followers", tags, redlock::waiters);
+        gauge("lock.oldest.seconds", "Age of the oldest lock held now", tags, () -> oldestSeconds(redlock));
         gauge("nodes", "Configured nodes", tags, () -> states.get().size());
         gauge("nodes.voting", "Nodes that vote now", tags, () -> Collections.frequency(states.get(), "ok"));
         gauge("quorum", "1 if enough nodes vote now", tags, () -> redlock.hasQuorum() ? 1 : 0);
@@ -124,6 +141,13 @@ final class MicrometerMeters extends Meters {
             gauge("takeover.remaining.seconds", REMAINING, ofCause, () -> remainingSeconds(redlock, cause));
             counter("takeover.pending", PENDING, ofCause, () -> pending(cause));
         }
+    }
+
+    private static double oldestSeconds(Redlock redlock) {
+        return redlock.admin().leases().stream()
+                .findFirst()
+                .map(oldest -> oldest.age().toMillis() / 1e3)
+                .orElse(0.0);
     }
 
     private static double remainingSeconds(Redlock redlock, TakeoverCause cause) {

@@ -55,8 +55,10 @@ public record ServiceReport(
     public String toString() {
         StringBuilder text = new StringBuilder("Cluster service ").append(service);
         text.append(", ").append(engine.describe(leaving ? ", leaving" : ""));
-        members.forEach(each ->
-                text.append("  member ").append(each).append(shareOf(each)).append('\n'));
+        members.forEach(each -> text.append("  member ")
+                .append(SafeText.line(each))
+                .append(shareOf(each))
+                .append('\n'));
         namespaces.forEach(namespace -> text.append("  ").append(namespace).append('\n'));
         return text.toString();
     }

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component;
+
+import io.camelredlock.component.internal.monitor.EngineReport;
+import io.camelredlock.component.internal.monitor.OwnLocks;
+import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.core.Redlock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.apache.camel.CamelContext;
+import org.apache.camel.StatefulService;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and describes the engines of a context: those of cluster services, and of components with their own nodes. */
+record ContextEngines(CamelContext context) {
+
+    private record Snapshot(EngineReport report, OwnLocks locks) {
+
+        Map<String, Object> asMap() {
+            Map<String, Object> map = report.asMap();
+            map.put("locks", locks.asMaps());
+            map.put("locksOmitted", locks.omitted());
+            return map;
+        }
+
+        @Override
+        public String toString() {
+            return report.toString() + locks;
+        }
+    }
+
+    Map<String, Object> asMap() {
+        Map<String, Object> components = new LinkedHashMap<>();
+        ofComponents().forEach((name, snapshot) -> components.put(name, snapshot.asMap()));
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("services", ofServices().stream().map(Snapshot::asMap).toList());
+        map.put("components", components);
+        return map;
+    }
+
+    String describe() {
+        StringBuilder text = new StringBuilder();
+        ofServices().forEach(text::append);
+        ofComponents().forEach((name, snapshot) -> text.append("Component " + SafeText.line(name) + ", " + snapshot));
+        return text.isEmpty() ? "No Redlock cluster service and no component with its own engine\n" : text.toString();
+    }
+
+    /** The engine of this name, or the only one. Opens the engine of a component that has not used it yet. */
+    Redlock redlock(@Nullable String name) {
+        return service(name)
+                .map(RedlockClusterService::redlock)
+                .orElseGet(() -> context.getComponent(chosen(name), RedlockComponent.class)
+                        .redlock());
+    }
+
+    /** Empty if the name is that of a component. */
+    Optional<RedlockClusterService> service(@Nullable String name) {
+        return Optional.ofNullable(services().get(chosen(name)));
+    }
+
+    private String chosen(@Nullable String name) {
+        Set<String> names = new TreeSet<>(services().keySet());
+        boolean hasServices = !names.isEmpty();
+        components().forEach((each, component) -> {
+            if (!hasServices || component.engine().report().isPresent()) {
+                names.add(each);
+            }
+        });
+        if (names.isEmpty()) {
+            throw new IllegalStateException(
+                    "This application has no Redlock cluster service and no redlock component.");
+        }
+        if (name == null ? names.size() > 1 : !names.contains(name)) {
+            throw new IllegalArgumentException("Set service to one of " + names + ".");
+        }
+        return name == null ? names.iterator().next() : name;
+    }
+
+    private List<Snapshot> ofServices() {
+        return services().values().stream()
+                .map(service -> snapshot(service.views().report(), service, service::redlock))
+                .toList();
+    }
+
+    private Map<String, Snapshot> ofComponents() {
+        Map<String, Snapshot> snapshots = new TreeMap<>();
+        components()
+                .forEach((name, component) -> component
+                        .engine()
+                        .report()
+                        .ifPresent(report -> snapshots.put(name, snapshot(report, component, component::redlock))));
+        return snapshots;
+    }
+
+    /** Asking an owner that is not started for its engine would open one. */
+    private Snapshot snapshot(EngineReport report, StatefulService owner, Supplier<Redlock> engine) {
+        return new Snapshot(report, owner.isStarted() ? OwnLocks.of(context, engine.get()) : OwnLocks.NONE);
+    }
+
+    private Map<String, RedlockClusterService> services() {
+        Map<String, RedlockClusterService> services = new TreeMap<>();
+        for (RedlockClusterService service : context.hasServices(RedlockClusterService.class)) {
+            services.put(service.views().report().service(), service);
+        }
+        return services;
+    }
+
+    private Map<String, RedlockComponent> components() {
+        Map<String, RedlockComponent> components = new TreeMap<>();
+        for (String name : context.getComponentNames()) {
+            if (context.hasComponent(name) instanceof RedlockComponent component) {
+                components.put(name, component);
+            }
+        }
+        return components;
+    }
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component;
+
+import io.camelredlock.component.internal.monitor.ActionLog;
+import io.camelredlock.component.internal.monitor.LockActions;
+import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.camel.CamelContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operator can see and do in a context, for management endpoints. It checks no permissions, and logs each action.
+ * The maps hold only text, numbers, booleans, lists and maps, so they can be written as JSON.
+ *
+ * <p>The methods throw {@link IllegalArgumentException} for bad input, {@link IllegalStateException} if they refuse a
+ * request, and {@link RedlockException} if too few nodes answer. Thread-safe.
+ */
+public final class RedlockAdmin {
+
+    private final ContextEngines engines;
+    private final @Nullable String service;
+    private final ActionLog log;
+
+    /**
+     * Creates the view of one caller. This is cheap enough for each request.
+     *
+     * @param service the id of a cluster service, or the name of a component with its own nodes; null for the only one
+     * @param caller names the caller in the log, such as "HTTP, user alice"
+     */
+    public RedlockAdmin(CamelContext context, @Nullable String service, String caller) {
+        this.engines = new ContextEngines(context);
+        this.service = service;
+        this.log = new ActionLog(caller);
+    }
+
+    /** Returns the nodes, leaders and locks of this member, for all services and components. Reads local state only. */
+    public Map<String, Object> overview() {
+        return engines.asMap();
+    }
+
+    /** Asks the nodes who holds the lock, and under which grant. */
+    public Map<String, Object> holder(String lock) {
+        return locks().holder(lock);
+    }
+
+    /** Asks the nodes for at most {@code limit} held locks of all members. The Redis user needs the permission SCAN. */
+    public Map<String, Object> list(int limit) {
+        return locks().list(limit);
+    }
+
+    /**
+     * Frees the lock as {@link Redlock#forceRelease} does, but refuses if the lock no longer has this grant.
+     *
+     * @return a sentence for the operator
+     */
+    public String free(String lock, String grant) {
+        return locks().free(lock, grant);
+    }
+
+    /**
+     * Gives up the leadership once the work has drained, and then competes again. Refuses if this member does not lead.
+     *
+     * @return a sentence for the operator
+     */
+    public String resign(String namespace) {
+        return namespace(namespace).resign();
+    }
+
+    /**
+     * Gives up the leadership once the work has drained, and stops competing.
+     *
+     * @return a sentence for the operator
+     */
+    public String disable(String namespace) {
+        return namespace(namespace).disable();
+    }
+
+    /**
+     * Competes again after {@link #disable}.
+     *
+     * @return a sentence for the operator
+     */
+    public String enable(String namespace) {
+        return namespace(namespace).enable();
+    }
+
+    private LockActions locks() {
+        return new LockActions(engines.redlock(service), log);
+    }
+
+    private NamespaceActions namespace(String name) {
+        Optional<RedlockClusterService> chosen = engines.service(service);
+        return chosen.flatMap(found -> found.views().peek(name))
+                .map(election -> new NamespaceActions(election, log))
+                .orElseThrow(() -> new IllegalArgumentException("This member has no namespace " + SafeText.quoted(name)
+                        + ". It has " + chosen.map(RedlockAdmin::namespaces).orElse(List.of()) + "."));
+    }
+
+    private static List<String> namespaces(RedlockClusterService service) {
+        return service.views().report().namespaces().stream()
+                .map(NamespaceReport::namespace)
+                .map(SafeText::quoted)
+                .toList();
+    }
+}

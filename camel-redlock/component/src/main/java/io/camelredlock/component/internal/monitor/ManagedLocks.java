@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.camel.CamelContext;
+import org.apache.camel.api.management.ManagedAttribute;
+import org.apache.camel.api.management.ManagedOperation;
+import org.apache.camel.api.management.ManagedResource;
+
+/** The MBean of the locks of one engine. It uses only types of the JDK, which every JMX client has. Thread-safe. */
+@ManagedResource(description = "Locks of a Redlock engine")
+public final class ManagedLocks {
+
+    private final CamelContext context;
+    private final Redlock redlock;
+    private final LockActions actions;
+
+    ManagedLocks(CamelContext context, Redlock redlock) {
+        this.context = context;
+        this.redlock = redlock;
+        this.actions = new LockActions(redlock, ActionLog.JMX);
+    }
+
+    @ManagedAttribute(description = "The 100 oldest locks of this member, with grant, age, token, route and waiters")
+    public List<Map<String, Object>> getLocks() {
+        return OwnLocks.of(context, redlock).asMaps();
+    }
+
+    @ManagedOperation(description = "Asks Redis who holds the lock of this name, and under which grant")
+    public Map<String, Object> holder(String name) {
+        return withJdkFailure(() -> actions.holder(name));
+    }
+
+    @ManagedOperation(description = "Asks Redis for at most this many held locks of all members; needs SCAN")
+    public Map<String, Object> list(int limit) {
+        return withJdkFailure(() -> actions.list(limit));
+    }
+
+    @ManagedOperation(description = "Frees the lock of this name (first argument) if it still has this grant (second)")
+    public String free(String name, String grant) {
+        return withJdkFailure(() -> actions.free(name, grant));
+    }
+
+    @SuppressWarnings("UnusedException") // a remote client could not load the class of the cause
+    private static <T> T withJdkFailure(Supplier<T> action) {
+        try {
+            return action.get();
+        } catch (RedlockException failed) {
+            throw new IllegalStateException(failed.getMessage());
+        }
+    }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.core.RedlockException;
+import java.security.Principal;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.camel.CamelContext;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.lang.Nullable;
+
+/**
+ * Serves {@link RedlockAdmin} under {@code /actuator/redlock}. Names travel in the query or the body, because a path cannot
+ * carry their slashes. Spring Boot 3 recognizes an optional parameter only by Spring's own {@code Nullable}.
+ */
+@WebEndpoint(id = "redlock")
+final class RedlockActuatorEndpoint {
+
+    private static final int DEFAULT_LIMIT = 100;
+    private static final int FORBIDDEN = 403;
+    private static final int CONFLICT = 409;
+
+    private final CamelContext context;
+    private final boolean allowActions;
+
+    RedlockActuatorEndpoint(CamelContext context, boolean allowActions) {
+        this.context = context;
+        this.allowActions = allowActions;
+    }
+
+    @ReadOperation
+    public Map<String, Object> overview() {
+        return new RedlockAdmin(context, null, "HTTP").overview();
+    }
+
+    @ReadOperation
+    public WebEndpointResponse<Map<String, Object>> see(
+            @Selector String operation, @Nullable String name, @Nullable Integer limit, @Nullable String service) {
+        RedlockAdmin admin = new RedlockAdmin(context, service, "HTTP");
+        return switch (operation) {
+            case "holder" -> answer(() -> admin.holder(required("name", name)));
+            case "locks" -> answer(() -> admin.list(limit == null ? DEFAULT_LIMIT : limit));
+            default -> unknown();
+        };
+    }
+
+    @WriteOperation
+    public WebEndpointResponse<Map<String, Object>> act(
+            @Selector String operation,
+            @Nullable String name,
+            @Nullable String grant,
+            @Nullable String service,
+            @Nullable Principal user) {
+        if (!allowActions) {
+            return error(
+                    FORBIDDEN,
+                    "Actions over HTTP are off. Protect this endpoint, then set " + RedlockEndpointProperties.PREFIX
+                            + ".allow-actions=true.");
+        }
+        RedlockAdmin admin = new RedlockAdmin(context, service, user == null ? "HTTP" : "HTTP, user " + user.getName());
+        return switch (operation) {
+            case "free" -> done(() -> admin.free(required("name", name), required("grant", grant)));
+            case "resign" -> done(() -> admin.resign(required("name", name)));
+            case "disable" -> done(() -> admin.disable(required("name", name)));
+            case "enable" -> done(() -> admin.enable(required("name", name)));
+            default -> unknown();
+        };
+    }
+
+    private static String required(String parameter, @Nullable String value) {
+        if (value == null || value.isBlank()) {
+            throw new IllegalArgumentException("The request lacks the parameter " + parameter + ".");
+        }
+        return value;
+    }
+
+    private static WebEndpointResponse<Map<String, Object>> done(Supplier<String> action) {
+        return answer(() -> Map.of("message", action.get()));
+    }
+
+    private static WebEndpointResponse<Map<String, Object>> answer(Supplier<Map<String, Object>> request) {
+        try {
+            return new WebEndpointResponse<>(request.get());
+        } catch (IllegalArgumentException bad) {
+            return error(WebEndpointResponse.STATUS_BAD_REQUEST, bad.getMessage());
+        } catch (IllegalStateException refused) {
+            return error(CONFLICT, refused.getMessage());
+        } catch (RedlockException failed) {
+            return error(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, failed.getMessage());
+        }
+    }
+
+    private static WebEndpointResponse<Map<String, Object>> unknown() {
+        return error(
+                WebEndpointResponse.STATUS_NOT_FOUND,
+                "Use GET for holder and locks, and POST for free, resign, disable and enable.");
+    }
+
+    private static WebEndpointResponse<Map<String, Object>> error(int status, @Nullable String message) {
+        return new WebEndpointResponse<>(Map.of("error", String.valueOf(message)), status);
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.apache.camel.util.json.JsonObject;
+import org.apache.camel.util.json.Jsoner;
+import org.springframework.context.ApplicationContext;
+
+/** Calls the endpoint {@code redlock} of an application, as an operator does. */
+record ActuatorClient(ApplicationContext application) {
+
+    record Reply(int status, String contentType, String body) {
+        JsonObject json() {
+            return Jsoner.deserialize(body, new JsonObject());
+        }
+    }
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    Reply get(String path) throws IOException, InterruptedException {
+        return send(request(path));
+    }
+
+    JsonObject holder(String lock) throws IOException, InterruptedException {
+        return get("/holder?name=" + URLEncoder.encode(lock, StandardCharsets.UTF_8))
+                .json();
+    }
+
+    Reply post(String path, Map<String, String> body) throws IOException, InterruptedException {
+        return send(request(path)
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(new JsonObject(body).toJson())));
+    }
+
+    /** The overview of the only cluster service. */
+    JsonObject service() throws IOException, InterruptedException {
+        return first(get("").json(), "services");
+    }
+
+    JsonObject namespace() throws IOException, InterruptedException {
+        return first(service(), "namespaces");
+    }
+
+    /** Empty if the list is. */
+    static JsonObject first(JsonObject parent, String list) {
+        return parent.getCollection(list).stream()
+                .map(JsonObject.class::cast)
+                .findFirst()
+                .orElseGet(JsonObject::new);
+    }
+
+    HttpRequest.Builder request(String path) {
+        String port = application.getEnvironment().getProperty("local.server.port");
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/redlock" + path));
+    }
+
+    Reply send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return new Reply(
+                response.statusCode(),
+                response.headers().firstValue("Content-Type").orElse(""),
+                response.body());
+    }
+}
