@@ -36,7 +36,7 @@
       <artifactId>camel-master</artifactId>
       <version>${camel.version}</version>
     </dependency>
-    <!-- For Redis nodes to try it on; an application has its own. -->
+    <!-- For a Redis to try it on; an application has its own. -->
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>redlock-testkit</artifactId>
@@ -65,7 +65,7 @@
   </build>
 
   <profiles>
-    <!-- mvn -Prun package [-Dnodes=host:port,host:port,host:port] -->
+    <!-- mvn -Prun package [-Dnodes=host:port] -->
     <profile>
       <id>run</id>
       <build>

@@ -6,13 +6,12 @@ import io.camelredlock.testkit.RedisNodes;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
 
-/** One member. Enter stops it but not its Redis nodes, so that another member takes over. */
+/** One member. Enter stops its routes but not its Redis, so that another member takes over. */
 public class Quickstart extends RouteBuilder {
     public static void main(String[] args) throws Exception {
         String nodes = System.getProperty("nodes");
         RedlockClusterService cluster = new RedlockClusterService();
-        cluster.setNodes(nodes != null ? nodes : RedisNodes.start(3).addresses());
-        cluster.setTtl(4000);
+        cluster.setNodes(nodes != null ? nodes : RedisNodes.start(1).addresses());
         Main main = new Main();
         main.bind("cluster", cluster);
         main.configure().addRoutesBuilder(new Quickstart());
@@ -21,6 +20,11 @@ public class Quickstart extends RouteBuilder {
         System.out.println("Start a second member with -Dnodes=" + cluster.getNodes() + " and press Enter here.");
         if (System.in.read() >= 0) {
             main.stop();
+            System.out.println("This member has stopped its routes, so another member takes over.");
+            System.out.println(
+                    nodes != null
+                            ? "Press Ctrl+C to exit."
+                            : "This terminal keeps running Redis for the other member. Press Ctrl+C to end it.");
         }
         Thread.currentThread().join();
     }

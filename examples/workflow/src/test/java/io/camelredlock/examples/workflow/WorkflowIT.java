@@ -7,6 +7,7 @@ import io.camelredlock.testkit.JvmProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example, run as a user would run it. */
@@ -35,6 +36,7 @@ class WorkflowIT {
     }
 
     @Test
+    @Tag("slow")
     void theDatabaseRefusesAStepThatLostItsLock() {
         assertThat(run("stale"))
                 .anyMatch(line -> line.startsWith("REFUSED") && line.contains("charge"))
