@@ -37,6 +37,7 @@
     <module>examples/quickstart</module>
     <module>examples/failover</module>
     <module>examples/workflow</module>
+    <module>examples/folder</module>
     <!-- Last, because it reads the test reports of the others. -->
     <module>.ci/report</module>
   </modules>

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.examples.folder;
+
+import io.camelredlock.component.RedlockIdempotentRepository;
+import java.nio.file.Path;
+import org.apache.camel.Exchange;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.main.Main;
+
+/** One of the JVMs that empty the folder. This is all that an application needs. */
+final class Member extends RouteBuilder {
+
+    private final String name;
+    private final Ledger ledger;
+
+    private Member(String name, Ledger ledger) {
+        this.name = name;
+        this.ledger = ledger;
+    }
+
+    /** Runs until it is killed. The arguments are its name, the address of Redis, the shared folder and the ledger's file. */
+    public static void main(String[] arguments) throws Exception {
+        Main camel = new Main();
+        camel.addProperty("camel.component.redlock.nodes", arguments[1]);
+        camel.addProperty("inbox", arguments[2]);
+        camel.bind("once", new RedlockIdempotentRepository("inbox"));
+        camel.configure().addRoutesBuilder(new Member(arguments[0], new Ledger(Path.of(arguments[3]))));
+        camel.start();
+        System.out.println("READY");
+        Thread.currentThread().join();
+    }
+
+    @Override
+    public void configure() {
+        from("file:{{inbox}}?readLock=idempotent&idempotentRepository=#once"
+                        + "&idempotentKey=${file:name}-${file:size}-${file:modified}")
+                .process(this::work);
+    }
+
+    private void work(Exchange exchange) throws Exception {
+        String file = exchange.getMessage().getHeader(Exchange.FILE_NAME, String.class);
+        ledger.append(name, Ledger.STARTED, file);
+        Thread.sleep(500); // stands for the real work
+        ledger.append(name, Ledger.FINISHED, file);
+    }
+}
