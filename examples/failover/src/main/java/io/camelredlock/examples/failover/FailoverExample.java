@@ -26,9 +26,15 @@ public final class FailoverExample {
 
     private FailoverExample() {}
 
-    /** Takes {@code --sentinel} or {@code --cluster} instead of five independent nodes, and {@code break-safety} to fail the check. */
+    /**
+     * Takes {@code --sentinel} or {@code --cluster} instead of five independent nodes, and {@code break-safety} to fail the check.
+     * {@code --balance} plays the {@link BalanceStory} instead.
+     */
     public static void main(String[] arguments) throws IOException {
         List<String> words = new ArrayList<>(List.of(String.join(" ", arguments).split(" ")));
+        if (words.equals(List.of("--balance"))) {
+            System.exit(BalanceStory.run(Path.of("target").toAbsolutePath()) ? 0 : 1);
+        }
         boolean safe = !words.remove("break-safety");
         words.remove("keep-safety");
         Deployment deployment = Deployment.of(String.join(" ", words));
@@ -57,8 +63,8 @@ public final class FailoverExample {
                             nodes.cluster().arguments("--cluster-require-full-coverage", "no"),
                             Story::inCluster);
                 default ->
-                    throw new IllegalArgumentException(
-                            "unexpected '" + option + "'; usage: [--sentinel | --cluster] [break-safety]");
+                    throw new IllegalArgumentException("unexpected '" + option
+                            + "'; usage: [--sentinel | --cluster] [break-safety], or --balance alone");
             };
         }
     }

@@ -4,15 +4,11 @@ package io.camelredlock.examples.failover;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConstants;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.apache.camel.Processor;
 import org.apache.camel.main.Main;
 
-/** One of the JVMs that compete for the route. Apart from the {@link Probe}, this is all that an application needs. */
+/** One of the JVMs that compete for the route. An application needs neither the {@link Probe} nor {@link ShortLeases}. */
 final class Member {
-
-    static final Duration TTL = Duration.ofSeconds(4);
-    static final Duration STEP_DOWN_MARGIN = TTL.dividedBy(5);
 
     private Member() {}
 
@@ -24,12 +20,9 @@ final class Member {
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setMemberId(name);
         cluster.setNodes(arguments[1]);
-        cluster.setTtl(TTL.toMillis());
-        cluster.setMaxTtl(TTL.toMillis());
-        cluster.setStepDownMargin(STEP_DOWN_MARGIN.toMillis());
-        cluster.setDriftFactor(0.05); // tolerates the slow replies of a busy machine
+        ShortLeases.applyTo(cluster); // An application keeps the defaults.
 
-        Probe probe = new Probe(cluster, STEP_DOWN_MARGIN);
+        Probe probe = new Probe(cluster, ShortLeases.STEP_DOWN_MARGIN);
         Ledger ledger = new Ledger(Path.of(arguments[2]), safe);
         Processor append = exchange -> {
             long token = exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class);

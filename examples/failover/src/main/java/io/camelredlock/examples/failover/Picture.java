@@ -61,7 +61,7 @@ final class Picture {
         try (InputStream template = Objects.requireNonNull(Picture.class.getResourceAsStream("failover.html"))) {
             return new String(template.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("$title", title)
-                    .replace("$ttl", "" + Member.TTL.toSeconds())
+                    .replace("$ttl", "" + ShortLeases.TTL.toSeconds())
                     .replace("$verdict", problems.isEmpty() ? "passed" : "failed")
                     .replace("$overlaps", "" + overlaps)
                     .replace("$faults", "" + recording.faults)

@@ -19,7 +19,7 @@ import org.awaitility.core.ConditionFactory;
 /** The faults of a run in their order, and what must follow from each. */
 final class Story {
 
-    private static final Duration TTL = Member.TTL;
+    private static final Duration TTL = ShortLeases.TTL;
     private static final Duration MOMENT = Duration.ofSeconds(1);
 
     private final RedisNodes redis;

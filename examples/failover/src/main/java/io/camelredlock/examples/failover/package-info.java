@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** One route in three JVMs, under faults. An application needs only {@code Member} and {@code OrdersRoute}. */
+/** Routes in three JVMs, under faults. An application needs only {@code Member} and {@code OrdersRoute}, or {@code PartitionMember}. */
 @NullMarked
 package io.camelredlock.examples.failover;
 

@@ -12,10 +12,11 @@ record ExampleRun(OptionalInt exitStatus, List<String> lines) {
 
     private static final Duration LONGEST = Duration.ofMinutes(3);
 
-    static ExampleRun with(String argument) {
+    static ExampleRun with(String argument, String... jvmOptions) {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (JvmProcess process = JvmProcess.of(FailoverExample.class)
                 .arguments(argument)
+                .jvmOptions(jvmOptions)
                 .onLine(lines::add)
                 .start()) {
             OptionalInt exitStatus = process.awaitExit(LONGEST);
