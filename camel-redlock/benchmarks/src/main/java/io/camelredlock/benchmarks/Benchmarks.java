@@ -38,7 +38,9 @@ public final class Benchmarks {
             "Namespaces",
             "LeaseQuestions",
             "RouteSteps",
-            "ManyKeys");
+            "ManyKeys",
+            "OnceCost",
+            "ManyMarks");
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private Benchmarks() {}

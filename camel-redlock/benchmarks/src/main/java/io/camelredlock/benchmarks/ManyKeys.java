@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 
 /** The endpoints, MBeans and heap that remain after a million different keys have passed one dynamic step. */
 final class ManyKeys {
@@ -33,18 +34,22 @@ final class ManyKeys {
     }
 
     private static void cycle(Routes routes, AtomicInteger key, int keys) throws InterruptedException {
-        int until = key.get() + keys;
+        sendUntil(key, key.get() + keys, next -> routes.cycle("key-" + next));
+    }
+
+    /** Lets many threads send each number after {@code key} up to {@code until}. */
+    static void sendUntil(AtomicInteger key, int until, IntConsumer send) throws InterruptedException {
         ExecutorService senders = Executors.newFixedThreadPool(SENDERS);
         for (int sender = 0; sender < SENDERS; sender++) {
             senders.execute(() -> {
                 for (int next = key.incrementAndGet(); next <= until; next = key.incrementAndGet()) {
-                    routes.cycle("key-" + next);
+                    send.accept(next);
                 }
             });
         }
         senders.shutdown();
         if (!senders.awaitTermination(1, TimeUnit.HOURS)) {
-            throw new IllegalStateException("the routes did not come to their end");
+            throw new IllegalStateException("the senders did not finish within an hour");
         }
         key.set(until);
     }
@@ -57,7 +62,7 @@ final class ManyKeys {
                 .with("heapKb", usedBytes() / 1024);
     }
 
-    private static long usedBytes() {
+    static long usedBytes() {
         Runtime runtime = Runtime.getRuntime();
         for (int i = 0; i < 3; i++) {
             System.gc();
