@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import java.util.List;
+
 /**
  * What a command with {@link Verb#MARK} does (S-W). Only an implementation of {@link Node} needs this. Each action
  * answers OK with the number that the mark had before, or without a number if there was no mark.
@@ -17,7 +19,13 @@ public enum MarkAction {
     /** Makes all marks of one name invalid. The resource has that name alone, without a colon and a key. */
     CLEAR;
 
-    /** Returns the action of a command, whose {@link Command#fences} are the action's ordinal and the number. */
+    /** Returns the {@link Command#fences} of a command with this action: a code for the action, and then the number. */
+    @SuppressWarnings("EnumOrdinal") // The code never leaves this process.
+    public List<Long> with(long number) {
+        return List.of((long) ordinal(), number);
+    }
+
+    /** Returns the action of a command. */
     public static MarkAction of(Command command) {
         return values()[command.fences().get(0).intValue()];
     }

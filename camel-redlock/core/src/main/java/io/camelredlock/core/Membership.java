@@ -13,13 +13,12 @@ import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 
 /**
@@ -36,7 +35,10 @@ public final class Membership {
 
     private final Resource list;
     private final Duration renewal;
-    private final Map<String, Membership> groups = new ConcurrentHashMap<>();
+
+    /** Weak, because the timer of a group that is in use keeps it alive. */
+    private final Set<Membership> groups = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     private final NodeGroup nodes;
     private final Timers timers;
     private final RedlockOptions options;
@@ -82,13 +84,15 @@ public final class Membership {
     }
 
     /**
-     * Returns a separate list for the members that use the same name. Its entries disappear after one ttl, and members
+     * Creates a separate list for the members that use the same name. Its entries disappear after one ttl, and members
      * renew them three times as often. Custom {@link Node}s must honour the resource of {@link Verb#STAND} for this.
      */
     public Membership group(String name) {
         Resource key = new Resource(Resource.Space.MEMBERS, "group:" + name);
         Duration often = options.ttl().dividedBy(LIVES);
-        return groups.computeIfAbsent(name, absent -> new Membership(nodes, callbacks, notifications, key, often));
+        Membership group = new Membership(nodes, callbacks, notifications, key, often);
+        groups.add(group);
+        return group;
     }
 
     /**
@@ -175,7 +179,7 @@ public final class Membership {
             closed = true;
             watchers.clear();
         });
-        return groups.values().stream()
+        return List.copyOf(groups).stream()
                 .map(Membership::close)
                 .reduce(leave().toCompletableFuture(), CompletableFuture::allOf);
     }

@@ -5,6 +5,7 @@ import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.model.ModelStore;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -26,9 +27,8 @@ final class RandomSteps {
     /** Longer than any lease. */
     private static final long CLOCK_STEP_MILLIS = 120_000;
 
-    private static final Verb[] VERBS = Stream.of(Verb.values())
-            .filter(verb -> verb != Verb.STAND && verb != Verb.MARK && verb != Verb.LIST)
-            .toArray(Verb[]::new);
+    private static final Verb[] VERBS =
+            EnumSet.complementOf(EnumSet.of(Verb.STAND, Verb.MARK, Verb.LIST)).toArray(Verb[]::new);
 
     private final ModelAndRedis both;
     private final Random random;

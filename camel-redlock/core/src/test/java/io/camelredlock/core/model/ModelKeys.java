@@ -4,6 +4,7 @@ package io.camelredlock.core.model;
 import io.camelredlock.core.Resource;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Reads and changes the keys of a {@link ModelServer} without a script, as an operator or another library would. */
 public abstract class ModelKeys {
@@ -53,6 +54,16 @@ public abstract class ModelKeys {
 
     public String lastHolder(Resource resource) {
         return store().meta(resource).member();
+    }
+
+    /** The number of the mark, if it counts. */
+    public OptionalLong markOf(Resource mark) {
+        return store().marks().number(mark, nowMillis());
+    }
+
+    /** How long the mark stays; 0 if it does not count. */
+    public long markMillisLeft(Resource mark) {
+        return store().marks().millisLeft(mark, nowMillis());
     }
 
     public boolean isHeld(Resource resource) {

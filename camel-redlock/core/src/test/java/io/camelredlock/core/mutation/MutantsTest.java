@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.mutation;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The mutants that the tests of the core detect. */
@@ -10,6 +11,6 @@ class MutantsTest extends MutationTesting {
     protected Stream<Mutation> mutations() {
         return Stream.concat(
                 Stream.of(Mutant.values()).map(Mutant::mutation),
-                Stream.concat(WaitMutants.UNSAFE.stream(), WaitMutants.SLOW.stream()));
+                Stream.of(WaitMutants.UNSAFE, WaitMutants.SLOW, MarkMutants.ALL).flatMap(List::stream));
     }
 }

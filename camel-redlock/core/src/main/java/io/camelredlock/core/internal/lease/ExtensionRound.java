@@ -4,7 +4,6 @@ package io.camelredlock.core.internal.lease;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
-import io.camelredlock.core.internal.config.Printable;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
@@ -37,8 +36,7 @@ final class ExtensionRound implements Round.Handler {
             });
             String note = "; " + String.join(" and ", uncounted)
                     + " got the keys again just now and will count from the next extension on";
-            return QuorumFailure.of(
-                    "extension of " + Printable.of(resources), quorum, votes.list(), uncounted.isEmpty() ? "" : note);
+            return QuorumFailure.of("extension of " + resources, quorum, votes.list(), uncounted.isEmpty() ? "" : note);
         }
     }
 

@@ -69,7 +69,7 @@ public record MarkRounds(NodeGroup nodes, Duration retention) {
     }
 
     private Command command(MarkAction action, Resource mark, long number) {
-        return nodes.command(Verb.MARK, List.of(mark), List.of(), retention, List.of((long) action.ordinal(), number));
+        return nodes.command(Verb.MARK, List.of(mark), List.of(), retention, action.with(number));
     }
 
     private boolean isDecided(Votes votes) {

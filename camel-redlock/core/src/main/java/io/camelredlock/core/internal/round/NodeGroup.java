@@ -143,7 +143,8 @@ public final class NodeGroup {
 
     /** Like {@link Node#submit}. If the node throws, only its vote fails. */
     Optional<Answer> submit(int node, Call call) {
-        Optional<Answer> refusal = trust.histories().refusal(node, call.command());
+        Optional<Answer> refusal =
+                NodeTrust.mints(call.command().verb()) ? trust.histories().refusal(node) : Optional.empty();
         if (refusal.isPresent()) {
             send(node, NodeHistories.inspection(call.command()));
             return refusal;
@@ -155,7 +156,8 @@ public final class NodeGroup {
         }
     }
 
-    Vote vote(int node, Verb verb, Answer answer) {
-        return trust.checked(verb, Votes.vote(name(node), answer));
+    Vote vote(int node, Command command, Answer answer) {
+        Answer believed = trust.histories().believed(node, command, answer);
+        return trust.checked(command.verb(), Votes.vote(name(node), believed));
     }
 }

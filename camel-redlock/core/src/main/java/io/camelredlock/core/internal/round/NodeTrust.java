@@ -114,6 +114,14 @@ public final class NodeTrust {
         };
     }
 
+    /** Whether the verb makes a node choose a fencing token, for which its clock has to be right. */
+    static boolean mints(Verb verb) {
+        return switch (verb) {
+            case ACQUIRE, MINT, ADOPT -> true;
+            case EXTEND, HEAL, VERIFY, RELEASE, UNDO, INSPECT, FORCE, STAND, MARK, LIST -> false;
+        };
+    }
+
     /** Proposes a fencing token for each resource; none without fencing. */
     public List<Long> proposeFences(LeaseRequest request) {
         return options.fencing() ? proposals.next(request.resources().size()) : List.of();

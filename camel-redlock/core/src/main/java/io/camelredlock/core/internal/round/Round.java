@@ -180,12 +180,12 @@ public final class Round {
         Optional<Answer> refusal = nodes.submit(node, call);
         if (refusal.isPresent()) {
             sent.clear(node);
-            vote(node, nodes.vote(node, call.command().verb(), refusal.get()));
+            vote(node, nodes.vote(node, call.command(), refusal.get()));
         }
     }
 
     private void answered(int node, Command command, Answer answer) {
-        Vote vote = handler.judged(node, nodes.vote(node, command.verb(), answer));
+        Vote vote = handler.judged(node, nodes.vote(node, command, answer));
         if (votes.of(node) != null) {
             handler.late(node, vote);
         } else {

@@ -3,27 +3,27 @@ package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.CapturedLog;
 import java.lang.reflect.Field;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LocationAwareLogger;
 
-/** Captures all that one class logs at INFO or above, although the tests' settings silence it. */
-final class InfoLog implements AutoCloseable {
+/** Captures all that some classes log at INFO or above, although the tests' settings silence them. */
+public final class InfoLog implements AutoCloseable {
 
-    private final Logger logger;
-    private final String name;
-    private final int levelBefore;
+    private final Map<Class<?>, Integer> levelsBefore = new HashMap<>();
     private final CapturedLog log = new CapturedLog();
 
-    InfoLog(Class<?> type) {
-        logger = LoggerFactory.getLogger(type);
-        name = type.getSimpleName();
-        levelBefore = setLevel(LocationAwareLogger.INFO_INT);
+    public InfoLog(Class<?>... types) {
+        Stream.of(types).forEach(type -> levelsBefore.put(type, setLevel(type, LocationAwareLogger.INFO_INT)));
     }
 
     /** The simple logger reads its level only once. */
-    private int setLevel(int level) {
+    private static int setLevel(Class<?> type, int level) {
+        Logger logger = LoggerFactory.getLogger(type);
         try {
             Field field = logger.getClass().getDeclaredField("currentLogLevel");
             field.setAccessible(true);
@@ -35,13 +35,15 @@ final class InfoLog implements AutoCloseable {
         }
     }
 
-    List<String> lines() {
-        return log.lines().stream().filter(line -> line.contains(name)).toList();
+    public List<String> lines() {
+        return log.lines().stream()
+                .filter(line -> levelsBefore.keySet().stream().anyMatch(type -> line.contains(type.getSimpleName())))
+                .toList();
     }
 
     @Override
     public void close() {
-        setLevel(levelBefore);
+        levelsBefore.forEach(InfoLog::setLevel);
         log.close();
     }
 }

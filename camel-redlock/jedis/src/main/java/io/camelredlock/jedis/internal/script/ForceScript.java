@@ -16,7 +16,7 @@ final class ForceScript extends VerbScript {
 
     @Override
     List<Object> shared(Call first, RedlockOptions engine) {
-        return withKeepMillis(first.command(), flag(engine.notifications()));
+        return withKeepMillis(first.command(), engine, flag(engine.notifications()));
     }
 
     @Override

@@ -19,7 +19,7 @@ abstract class GrantingScript extends VerbScript {
     @Override
     List<Object> shared(Call first, RedlockOptions engine) {
         Command command = first.command();
-        return withKeepMillis(command, command.ttlMillis(), command.member());
+        return withKeepMillis(command, engine, command.ttlMillis(), command.member());
     }
 
     @Override

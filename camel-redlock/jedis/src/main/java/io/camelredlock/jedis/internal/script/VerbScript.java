@@ -24,7 +24,7 @@ abstract class VerbScript {
     /** The meta hash of a lock outlives its last grant by seven days (S-F5). The eighth lets scripts renew it rarely. */
     private static final long KEEP_MILLIS = Duration.ofDays(8).toMillis();
 
-    /** Most keys of work are used once, so their hashes stay for only one hour, and a second for the same reason (S-W6). */
+    /** Most keys of work are used once, so their hashes outlive a grant by only one hour (S-W6). Extensions renew them hourly. */
     private static final long ONCE_KEEP_MILLIS = Duration.ofHours(2).toMillis();
 
     private final Reads reads;
@@ -83,16 +83,16 @@ abstract class VerbScript {
     }
 
     /** Appends how long the meta hash of each resource outlives its grant. That of a leadership never expires. */
-    static List<Object> withKeepMillis(Command command, Object... first) {
+    static List<Object> withKeepMillis(Command command, RedlockOptions engine, Object... first) {
         List<Object> arguments = new ArrayList<>(List.of(first));
-        command.resources().forEach(resource -> arguments.add(keepMillis(resource.space())));
+        command.resources().forEach(resource -> arguments.add(keepMillis(resource.space(), engine)));
         return arguments;
     }
 
-    private static long keepMillis(Space space) {
+    private static long keepMillis(Space space, RedlockOptions engine) {
         return switch (space) {
             case LOCK -> KEEP_MILLIS;
-            case ONCE -> ONCE_KEEP_MILLIS;
+            case ONCE -> ONCE_KEEP_MILLIS + engine.longestMaxTtl().toMillis(); // A forced grant may end so much later.
             case LEADERSHIP, MEMBERS, MARK -> 0;
         };
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.Marks;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptionsBuilder;
@@ -74,6 +75,18 @@ class ProxyIT {
 
         assertThat(behind.stream().flatMap(RedisNodes::stream).flatMap(node -> node.keys().stream()))
                 .containsOnly(Engines.key("orders"));
+    }
+
+    @Test
+    void marksWorkButClearingAndListingAreRefused() {
+        Redlock redlock = engine();
+        Marks marks = redlock.marks("orders", Duration.ofDays(1));
+        marks.write("1", 7);
+
+        assertThatThrownBy(marks::clear).hasMessageContaining("cannot be cleared behind a proxy");
+        assertThatThrownBy(() -> redlock.admin().locks(1)).hasMessageContaining("cannot be listed behind a proxy");
+        assertThat(marks.read("1")).hasValue(7);
+        assertThat(marks.forget("1")).isTrue();
     }
 
     @Test

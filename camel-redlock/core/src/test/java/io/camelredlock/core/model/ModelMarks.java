@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.model;
+
+import io.camelredlock.core.Answer;
+import io.camelredlock.core.Command;
+import io.camelredlock.core.MarkAction;
+import io.camelredlock.core.Resource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** The marks of a {@link ModelServer}, and what {@code mark.lua} does with them. */
+final class ModelMarks {
+
+    private static final long FORGOTTEN = -1;
+
+    private record Mark(long counter, long number, long endMillis) {}
+
+    private static final Mark NONE = new Mark(0, 0, Long.MIN_VALUE);
+
+    private final Map<Resource, Mark> marks = new HashMap<>();
+    private final Map<String, Long> counters = new HashMap<>();
+
+    ModelMarks copy() {
+        ModelMarks copy = new ModelMarks();
+        copy.marks.putAll(marks);
+        copy.counters.putAll(counters);
+        return copy;
+    }
+
+    Answer run(Command command, long now, long longest) {
+        Resource key = command.resources().get(0);
+        OptionalLong before = number(key, now);
+        switch (MarkAction.of(command)) {
+            case READ -> before.ifPresent(number -> renew(command, number, now));
+            case WRITE -> raise(command, command.fences().get(1), now);
+            case COPY -> {
+                if (!wasJustDeleted(key, now, longest)) {
+                    raise(command, command.fences().get(1), now);
+                }
+            }
+            case FORGET -> marks.put(key, new Mark(FORGOTTEN, 0, now + longest));
+            case CLEAR -> counters.put(key.name(), Math.max(now, counter(key) + 1));
+        }
+        return Answer.ok(before.stream().boxed().toList());
+    }
+
+    OptionalLong number(Resource key, long now) {
+        Mark mark = stored(key, now);
+        return mark.endMillis() >= now && mark.counter() == counter(key)
+                ? OptionalLong.of(mark.number())
+                : OptionalLong.empty();
+    }
+
+    long millisLeft(Resource key, long now) {
+        return number(key, now).isPresent() ? stored(key, now).endMillis() - now : 0;
+    }
+
+    private void renew(Command command, long number, long now) {
+        if (2 * millisLeft(command.resources().get(0), now) < command.ttlMillis()) {
+            raise(command, number, now);
+        }
+    }
+
+    private void raise(Command command, long number, long now) {
+        Resource key = command.resources().get(0);
+        long highest = Math.max(number, number(key, now).orElse(0));
+        marks.put(key, new Mark(counter(key), highest, now + Math.max(command.ttlMillis(), millisLeft(key, now))));
+    }
+
+    private boolean wasJustDeleted(Resource key, long now, long longest) {
+        return stored(key, now).counter() == FORGOTTEN || Math.abs(now - counter(key)) < longest;
+    }
+
+    private Mark stored(Resource key, long now) {
+        Mark mark = marks.getOrDefault(key, NONE);
+        return mark.endMillis() >= now ? mark : NONE;
+    }
+
+    private long counter(Resource key) {
+        return counters.getOrDefault(key.name().split(":", 2)[0], 0L);
+    }
+}

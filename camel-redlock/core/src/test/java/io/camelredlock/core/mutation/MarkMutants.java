@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.mutation;
+
+import java.util.List;
+
+/** Each rule of marks, broken once. {@code MarksAgainstRedisIT} has the mutants of the script. */
+final class MarkMutants {
+
+    private static final String SCHEDULES = "MarkScheduleTest#noFinishedKeyRunsAgainWhileAMajorityKeepsItsMark";
+
+    static final List<Mutation> ALL = List.of(
+            new Mutation(
+                    "S-W2 one answer decides",
+                    "MarkRounds",
+                    "return nodes.quorum().isReachedBy(votes.granted());",
+                    "return !votes.granted().isEmpty();",
+                    SCHEDULES),
+            new Mutation(
+                    "S-W2 a read needs no quorum",
+                    "MarkRounds",
+                    "requireQuorum(\"reading \", mark, votes);",
+                    "",
+                    SCHEDULES),
+            new Mutation("S-W2 the lowest number counts", "MarkRounds", ".max();", ".min();", SCHEDULES),
+            new Mutation(
+                    "S-W3 a write needs no quorum",
+                    "MarkRounds",
+                    "requireQuorum(\"writing \", mark, votes)",
+                    "{}",
+                    SCHEDULES),
+            new Mutation(
+                    "S-W3 a number falls",
+                    "ModelMarks",
+                    "Math.max(number, number(key, now).orElse(0))",
+                    "number",
+                    "MarksTest#aNumberOnlyRises"),
+            new Mutation(
+                    "S-W4 late answers are not repaired",
+                    "MarkRepair",
+                    "if (vote.kind() == Vote.Kind.GRANTED) {",
+                    "if (false) {",
+                    SCHEDULES),
+            new Mutation(
+                    "S-W6 a step of hours goes unnoticed",
+                    "NodeHistories",
+                    "riseNanos() >= WORK_HASH_NANOS",
+                    "riseNanos() < 0",
+                    "WorkWaitTest#aStepThatExpiresTheHashOfWorkMakesTheNextWorkerWait"));
+
+    private MarkMutants() {}
+}
