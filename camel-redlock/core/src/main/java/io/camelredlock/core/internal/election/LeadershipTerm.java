@@ -143,7 +143,7 @@ public final class LeadershipTerm {
 
     /** Ends the term for a leader that has left and drained, and releases the lease. */
     public CompletionStage<?> resign() {
-        if (lease.isValid()) {
+        if (lease.state().loss() == null) {
             LOG.info(
                     "This member gives up the {}",
                     lease.state().request().resources().get(0));

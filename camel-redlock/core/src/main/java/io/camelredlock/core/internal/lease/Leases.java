@@ -45,7 +45,7 @@ public final class Leases {
     private void ended(HeldLease lease) {
         held.remove(lease);
         if (nodes.metrics() != Metrics.NONE && lease.space() == Resource.Space.LOCK) {
-            nodes.metrics().lockHeld(lease.state().age().toNanos());
+            Guard.run(() -> nodes.metrics().lockHeld(lease.state().age().toNanos()), "{} was not measured", lease);
         }
     }
 
