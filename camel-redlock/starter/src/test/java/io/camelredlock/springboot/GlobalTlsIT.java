@@ -76,15 +76,18 @@ final class GlobalTlsIT {
         server.close();
     }
 
+    /** An injected engine opens before Camel starts. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void underSpringBoot(boolean global) {
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void underSpringBoot(boolean global, boolean isInjected) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         RedlockClusterServiceAutoConfiguration.class,
                         ServiceRegistrationAutoConfiguration.class,
+                        RedlockBeanAutoConfiguration.class,
                         CamelSSLAutoConfiguration.class,
                         CamelAutoConfiguration.class))
+                .withUserConfiguration(isInjected ? RedlockBeanIT.Routes.class : Object.class)
                 .withPropertyValues(service(global))
                 .withPropertyValues(
                         "camel.ssl.config.trust-managers.key-store.resource=" + store(),

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
+import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
@@ -51,7 +52,7 @@ final class RedlockBeanIT {
             .withPropertyValues("REDIS_URL=" + url);
 
     private final ApplicationContextRunner withService =
-            application.withPropertyValues("camel.cluster.redlock.nodes=${REDIS_URL}");
+            application.withPropertyValues("spring.profiles.active=shop").withInitializer(new ConfigDataApplicationContextInitializer());
 
     @ParameterizedTest
     @ValueSource(strings = {"camel.cluster.redlock", "camel.component.redlock"})
