@@ -32,6 +32,7 @@ final class NodeUrlsTest {
             redis://[2001:DB8::7]/2                      | [2001:db8::7]:6379 | ``    | ``         | 2
             redis://host:1?db=4                          | host:1             | ``    | ``         | 4
             redis://host:1/4?database=4                  | host:1             | ``    | ``         | 4
+            \u00a0redis://host:1/2\u00a0                 | host:1             | ``    | ``         | 2
             redis://host:1/?                             | host:1             | ``    | ``         | 0
             ` "redis://:p'w@host:1/2" `                  | host:1             | ``    | p'w        | 2
             'a:1', "b:1"                                 | a:1 b:1            | ``    | ``         | 0
@@ -82,6 +83,7 @@ final class NodeUrlsTest {
             redis://:sesame@a:99999                       | 1 to 65535
             redis://:sesame@a/cache                       | only the number of a database
             redis://:sesame@a,redis://:sesame@A:6379      | a:6379 twice
+            = redis://:sesame@a                           | no-break space
             ${REDIS_URL}                                  | {{env:REDIS_URL}}
             """)
     void refusesWithoutRepeatingThePassword(String typed, String rule) {

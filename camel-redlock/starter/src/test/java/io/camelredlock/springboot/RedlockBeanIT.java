@@ -51,8 +51,9 @@ final class RedlockBeanIT {
                     RedlockBeanAutoConfiguration.class))
             .withPropertyValues("REDIS_URL=" + url);
 
-    private final ApplicationContextRunner withService =
-            application.withPropertyValues("spring.profiles.active=shop").withInitializer(new ConfigDataApplicationContextInitializer());
+    private final ApplicationContextRunner withService = application
+            .withPropertyValues("spring.profiles.active=shop")
+            .withInitializer(new ConfigDataApplicationContextInitializer());
 
     @ParameterizedTest
     @ValueSource(strings = {"camel.cluster.redlock", "camel.component.redlock"})

@@ -46,8 +46,11 @@ public class OptionConfigurer extends PropertyConfigurerSupport
             maskIfSecret(context, name, value);
         }
         // Trimming would separate this member from running members that have the same value.
-        if (name.matches("(?i)keyPrefix|clusterId") && String.valueOf(value).matches(".*(\\s#.*|[\\s\"'])")) {
-            LOG.warn("{} is [{}], including spaces, quotes or comments; all members need the same value", name, value);
+        if (name.matches("(?i)keyPrefix|clusterId") && String.valueOf(value).matches("=.*|.*(\\s#.*|[\\s\"'])")) {
+            LOG.warn(
+                    "{} is [{}], including spaces, quotes, comments or a leading =; all members need the same value",
+                    name,
+                    value);
         }
         Class<?> type = getOptionType(name, ignoreCase);
         Object converted = value;

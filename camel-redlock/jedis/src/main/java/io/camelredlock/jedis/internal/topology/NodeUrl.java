@@ -26,7 +26,7 @@ final class NodeUrl {
     static final String SCHEME = "(?:redis|valkey)(s?(?:[-+](?:sentinel|cluster))?://)";
 
     /** The credentials end at the last {@code @}, so a password may contain any character. */
-    static final Pattern FORM = Pattern.compile("(?is)[\\s\"']*" + SCHEME + "(?:(.*)@)?(.*)");
+    static final Pattern FORM = Pattern.compile("(?is)[\\s\\h\"']*" + SCHEME + "(?:(.*)@)?(.*)");
 
     /** Address, database, query and the name of the Sentinels' master. */
     private static final Pattern PART = Pattern.compile("([^/?#]*)(?:/(\\d{1,9}))?/?(?:\\?([^#]*))?(#.*)?");
@@ -67,7 +67,7 @@ final class NodeUrl {
     /** Properties files and files of variables keep the quotes that a shell would remove. */
     static List<String> split(String addresses) {
         return Stream.of(addresses.split(",", -1))
-                .map(address -> address.replaceAll("^[\\s\"']+|[\\s\"']+$", ""))
+                .map(address -> address.replaceAll("^[\\s\\h\"']+|[\\s\\h\"']+$", ""))
                 .toList();
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class NodeUrls {
 
     /** A password may contain commas, so only a comma before a scheme ends a URL. */
-    private static final Pattern BETWEEN_URLS = Pattern.compile("(?i),(?=[\\s\"']*" + NodeUrl.SCHEME + ")");
+    private static final Pattern BETWEEN_URLS = Pattern.compile("(?i),(?=[\\s\\h\"']*" + NodeUrl.SCHEME + ")");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
 
@@ -37,6 +37,9 @@ public final class NodeUrls {
             NodeUrl parts = new NodeUrl(option, url);
             urls.add(parts);
             addresses.add(parts.addresses());
+        } else if (text.startsWith("=")) {
+            throw new IllegalArgumentException(option
+                    + " begins with '='; remove a second '=' or a no-break space after the name of the property");
         } else if (NodeUrl.hasCredentials(text)) {
             throw new IllegalArgumentException(
                     option + " contains credentials outside a Redis URL; " + NodeUrl.CREDENTIALS_ADVICE);
