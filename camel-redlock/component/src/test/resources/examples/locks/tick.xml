@@ -1,10 +1,7 @@
 <camel>
   <route id="tick">
-    <from uri="quartz:hourly?cron=0+0+*+*+*+?"/>
-    <to uri="redlock:hourly?operation=tryAcquire&amp;failIfNotAcquired=false&amp;minHold=1m&amp;maxHold=55m"/>
-    <filter>
-      <simple>${header.CamelRedlockAcquired}</simple>
-      <to uri="bean:work"/>
-    </filter>
+    <from uri="cron:report?schedule=0+0+2+*+*+?"/>
+    <to uri="redlock:report?operation=oncePerTick"/>
+    <to uri="bean:work"/>
   </route>
 </camel>

@@ -1,10 +1,7 @@
 - route:
     id: tick
     from:
-      uri: "quartz:hourly?cron=0+0+*+*+*+?"
+      uri: "cron:report?schedule=0+0+2+*+*+?"
       steps:
-        - to: "redlock:hourly?operation=tryAcquire&failIfNotAcquired=false&minHold=1m&maxHold=55m"
-        - filter:
-            simple: "${header.CamelRedlockAcquired}"
-            steps:
-              - to: "bean:work"
+        - to: "redlock:report?operation=oncePerTick"
+        - to: "bean:work"

@@ -44,10 +44,15 @@ enum LockExamples {
     tick(new RouteBuilder() {
         @Override
         public void configure() {
-            from("quartz:hourly?cron=0+0+*+*+*+?")
-                    .to("redlock:hourly?operation=tryAcquire&failIfNotAcquired=false&minHold=1m&maxHold=55m")
-                    .filter(header(RedlockConstants.ACQUIRED))
+            from("cron:report?schedule=0+0+2+*+*+?")
+                    .to("redlock:report?operation=oncePerTick")
                     .to("bean:work");
+        }
+    }),
+    permits(new RouteBuilder() {
+        @Override
+        public void configure() {
+            from("direct:call").to("redlock:partner?permits=5").to("bean:work");
         }
     }),
     pass(new RouteBuilder() {

@@ -43,6 +43,7 @@ final class LockExamplesIT {
             LockExamples.choose, "direct:report",
             LockExamples.several, "direct:transfer",
             LockExamples.block, "direct:stock",
+            LockExamples.permits, "direct:call",
             LockExamples.pass, "direct:begin",
             LockExamples.handover, "direct:pick",
             LockExamples.headers, "direct:headers");
@@ -52,7 +53,8 @@ final class LockExamplesIT {
             LockExamples.choose, List.of("report"),
             LockExamples.several, List.of("alice", "bob"),
             LockExamples.block, List.of("article-book"),
-            LockExamples.tick, List.of("hourly"),
+            LockExamples.tick, List.of("report"),
+            LockExamples.permits, List.of("partner"),
             LockExamples.pass, List.of("case-4"),
             LockExamples.handover, List.of("parcel-5"),
             LockExamples.headers, List.of("one", "two"));
@@ -124,7 +126,7 @@ final class LockExamplesIT {
     private static String locksOf(RedisNodes nodes, LockExamples example) {
         return LOCKED.getOrDefault(example, List.of()).stream()
                 .filter(name -> nodes.stream()
-                                .filter(node -> node.get("redlock:" + name).isPresent())
+                                .filter(node -> !node.keys("redlock:" + name, "redlock:" + name + "#[2-5]").isEmpty())
                                 .count()
                         >= 2)
                 .toList()

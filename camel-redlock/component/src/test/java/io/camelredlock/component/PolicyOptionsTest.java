@@ -27,17 +27,18 @@ final class PolicyOptionsTest {
             Path.of("src/generated/resources/META-INF/services/org/apache/camel/bean/RedlockPolicy.json");
 
     /** As written in XML and YAML, and as read back. */
-    private static final Map<String, String> OPTIONS = new TreeMap<>(Map.of(
-            "resource", "order-${header.id}",
-            "language", "constant",
-            "component", "other",
-            "separator", ";",
-            "ttl", "4000",
-            "timeout", "7000",
-            "maxHold", "90000",
-            "minHold", "1000",
-            "onLost", "ignore",
-            "failIfNotAcquired", "false"));
+    private static final Map<String, String> OPTIONS = new TreeMap<>(Map.ofEntries(
+            Map.entry("resource", "order-${header.id}"),
+            Map.entry("language", "constant"),
+            Map.entry("component", "other"),
+            Map.entry("separator", ";"),
+            Map.entry("permits", "5"),
+            Map.entry("ttl", "4000"),
+            Map.entry("timeout", "7000"),
+            Map.entry("maxHold", "90000"),
+            Map.entry("minHold", "1000"),
+            Map.entry("onLost", "ignore"),
+            Map.entry("failIfNotAcquired", "false")));
 
     @Test
     void noOptionIsLeftOut() throws Exception {
@@ -56,6 +57,7 @@ final class PolicyOptionsTest {
         policy.setLanguage("constant");
         policy.setComponent("other");
         policy.setSeparator(";");
+        policy.setPermits(5);
         policy.setTtl(4_000L);
         policy.setTimeout(7_000L);
         policy.setMaxHold(90_000);

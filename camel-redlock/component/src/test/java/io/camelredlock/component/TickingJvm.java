@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static org.awaitility.Awaitility.await;
+
 import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.core.Lease;
 import java.time.Duration;
@@ -33,6 +35,7 @@ final class TickingJvm {
             schedule(routes, "fast", FAST_MILLIS, 500);
         }));
         context.start();
+        await().forever().until(() -> component.redlock().hasQuorum());
         System.out.println("up");
         Thread.currentThread().join();
     }

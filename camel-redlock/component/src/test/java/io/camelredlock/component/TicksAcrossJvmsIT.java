@@ -46,6 +46,7 @@ final class TicksAcrossJvmsIT {
                 TickingMembers cluster = new TickingMembers(nodes.addresses())) {
             IntStream.range(0, isFull ? 8 : LONG ? 4 : 3).forEach(number -> cluster.add());
             soon().atMost(Duration.ofMinutes(5)).until(() -> cluster.members.stream().allMatch(member -> member.up));
+            soon().alias("a first run").until(() -> !cluster.runs("fast").isEmpty());
             long first = (System.currentTimeMillis() / SLOW_MILLIS + 1) * SLOW_MILLIS;
             int ticks = isFull ? 60 : LONG ? 12 : 2;
 
@@ -66,7 +67,7 @@ final class TicksAcrossJvmsIT {
         }
     }
 
-    private static RedisNodes start(String topology) {
+    static RedisNodes start(String topology) {
         return switch (topology) {
             case "sentinel" -> RedisNodes.builder().sentinel().start();
             case "cluster" -> RedisNodes.builder().cluster().start();
