@@ -20,9 +20,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quartz.JobKey;
 import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
+import org.quartz.TriggerBuilder;
+import org.quartz.TriggerKey;
 import org.quartz.impl.matchers.GroupMatcher;
 
 /** Runs the examples of the manual of the component, in each DSL. */
@@ -108,8 +109,10 @@ final class LockExamplesIT {
         Scheduler scheduler = main.getCamelContext()
                 .getComponent("quartz", QuartzComponent.class)
                 .getScheduler();
-        for (JobKey job : scheduler.getJobKeys(GroupMatcher.anyGroup())) {
-            scheduler.triggerJob(job);
+        for (TriggerKey key : scheduler.getTriggerKeys(GroupMatcher.anyGroup())) {
+            scheduler.rescheduleJob(
+                    key,
+                    TriggerBuilder.newTrigger().withIdentity(key).startNow().build());
         }
     }
 
@@ -126,7 +129,8 @@ final class LockExamplesIT {
     private static String locksOf(RedisNodes nodes, LockExamples example) {
         return LOCKED.getOrDefault(example, List.of()).stream()
                 .filter(name -> nodes.stream()
-                                .filter(node -> !node.keys("redlock:" + name, "redlock:" + name + "#[2-5]").isEmpty())
+                                .filter(node -> node.keys("redlock:*").stream()
+                                        .anyMatch(key -> key.matches("redlock:" + name + "(#[2-5])?")))
                                 .count()
                         >= 2)
                 .toList()

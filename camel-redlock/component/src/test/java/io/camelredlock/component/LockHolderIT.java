@@ -31,7 +31,10 @@ final class LockHolderIT extends OneLockContext {
         policy.setResource("inner");
         startRoutes(r -> {
             r.from("direct:start").routeId("caller").to("redlock:outer").to("direct:called");
-            r.from("direct:called").routeId("called").policy(policy).process(locks.journal.workUntil(workMayEnd, "work"));
+            r.from("direct:called")
+                    .routeId("called")
+                    .policy(policy)
+                    .process(locks.journal.workUntil(workMayEnd, "work"));
         });
         var sent = locks.sendAsync("direct:start");
         await().atMost(LockContext.SOON).until(() -> locks.journal.has("work begins"));
@@ -41,6 +44,7 @@ final class LockHolderIT extends OneLockContext {
 
         workMayEnd.countDown();
         sent.join();
-        await().atMost(LockContext.SOON).until(() -> locks.component().locks().routeOf("outer").isEmpty());
+        await().atMost(LockContext.SOON)
+                .until(() -> locks.component().locks().routeOf("outer").isEmpty());
     }
 }

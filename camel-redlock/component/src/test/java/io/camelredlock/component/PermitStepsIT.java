@@ -38,7 +38,9 @@ final class PermitStepsIT extends OneLockContext {
             r.from("direct:try").errorHandler(r.noErrorHandler()).to("redlock:partner?permits=3&operation=tryAcquire");
         });
         List<CompletableFuture<Exchange>> sent = Stream.generate(() -> locks.template()
-                        .asyncSend("direct:" + form, exchange -> exchange.getMessage().setBody("ner")))
+                        .asyncSend(
+                                "direct:" + form,
+                                exchange -> exchange.getMessage().setBody("ner")))
                 .limit(5)
                 .toList();
         await().atMost(LockContext.SOON).until(() -> locks.journal.count("work begins") == 3);
@@ -62,7 +64,8 @@ final class PermitStepsIT extends OneLockContext {
                 .to("redlock:partner?permits=2")
                 .policy(policy(2))
                 .to("redlock:partner?operation=extend")
-                .process(exchange -> locks.journal.write("token " + exchange.getMessage().getHeader(RedlockConstants.FENCING_TOKEN)))
+                .process(exchange ->
+                        locks.journal.write("token " + exchange.getMessage().getHeader(RedlockConstants.FENCING_TOKEN)))
                 .end()
                 .process(locks.observe("partner#2"))
                 .to("redlock:partner?operation=release"));
@@ -106,9 +109,7 @@ final class PermitStepsIT extends OneLockContext {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             permits=0                             | permits must be between 1 and 32, but is 0
             permits=33                            | permits must be between 1 and 32, but is 33
             permits=many                          | permits many must be a whole number
@@ -129,7 +130,8 @@ final class PermitStepsIT extends OneLockContext {
 
     @Test
     void thePolicyRefusesABadNumberAtTheStart() {
-        assertThatThrownBy(() -> startRoutes(r -> r.from("direct:call").policy(policy(-1)).to("log:never")))
+        assertThatThrownBy(() -> startRoutes(
+                        r -> r.from("direct:call").policy(policy(-1)).to("log:never")))
                 .rootCause()
                 .hasMessageContaining("permits must be between 1 and 32, but is -1");
     }

@@ -56,17 +56,29 @@ final class PermitsAcrossJvmsIT {
             victim.kill();
             IntStream.range(0, 5).forEach(permit -> events.add(new Event(0, "leaves", killed)));
             // No key of the victim lasts longer than one ttl from now.
-            assertThat(nodes.stream().flatMap(node -> node.keys("redlock:*partner*").stream().map(node::pttl)))
+            assertThat(nodes.stream()
+                            .flatMap(node ->
+                                    node.keys("redlock:*partner*").stream().map(node::pttl)))
                     .isNotEmpty()
                     .allMatch(millis -> millis != -1 && millis <= PermitJvm.TTL.toMillis());
             soon().alias("five inside again").until(() -> mostInside(killed + 1) == 5);
 
             assertThat(mostInside(Long.MIN_VALUE)).isEqualTo(5);
             List<Long> percent = IntStream.range(0, 3)
-                    .mapToObj(member -> 100 * entries.stream().filter(entry -> entry.member() == member).count() / entries.size())
+                    .mapToObj(member -> 100
+                            * entries.stream()
+                                    .filter(entry -> entry.member() == member)
+                                    .count()
+                            / entries.size())
                     .toList();
-            long back = of("enters").stream().mapToLong(Event::nanos).filter(nanos -> nanos > killed).min().orElseThrow();
-            System.out.printf("%s: shares %s %%, first permit back %d ms after the kill%n", topology, percent, (back - killed) / 1_000_000);
+            long back = of("enters").stream()
+                    .mapToLong(Event::nanos)
+                    .filter(nanos -> nanos > killed)
+                    .min()
+                    .orElseThrow();
+            System.out.printf(
+                    "%s: shares %s %%, first permit back %d ms after the kill%n",
+                    topology, percent, (back - killed) / 1_000_000);
             assertThat(percent).allMatch(share -> share >= 20);
         }
     }
@@ -106,7 +118,11 @@ final class PermitsAcrossJvmsIT {
     }
 
     private static long last(List<Event> events, int member) {
-        return events.stream().filter(event -> event.member() == member).mapToLong(Event::nanos).max().orElseThrow();
+        return events.stream()
+                .filter(event -> event.member() == member)
+                .mapToLong(Event::nanos)
+                .max()
+                .orElseThrow();
     }
 
     private static ConditionFactory soon() {

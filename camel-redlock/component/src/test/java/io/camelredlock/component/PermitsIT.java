@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.util.function.Consumer;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Metrics;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +60,11 @@ final class PermitsIT {
 
     private static Redlock connect(String nodes, Metrics metrics) {
         return JedisRedlock.connect(
-                JedisOptions.builder().nodes(nodes).build(), RedlockOptions.builder().build(), Thread::new, Runnable::run, metrics);
+                JedisOptions.builder().nodes(nodes).build(),
+                RedlockOptions.builder().build(),
+                Thread::new,
+                Runnable::run,
+                metrics);
     }
 
     @AfterEach
@@ -76,7 +80,8 @@ final class PermitsIT {
 
         Permits permits = new Permits(redlock, 5);
 
-        try (Lease permit = permits.acquire(redlock.request("partner").autoExtend(true)).orElseThrow()) {
+        try (Lease permit =
+                permits.acquire(redlock.request("partner").autoExtend(true)).orElseThrow()) {
             work.accept(permit);
         }
 
@@ -109,7 +114,8 @@ final class PermitsIT {
                 .toList();
 
         assertThat(all(tries)).hasSize(6);
-        assertThat(new Permits(redlock, 8).acquire(request(redlock, Duration.ZERO))).isEmpty();
+        assertThat(new Permits(redlock, 8).acquire(request(redlock, Duration.ZERO)))
+                .isEmpty();
     }
 
     @Test
@@ -121,7 +127,9 @@ final class PermitsIT {
 
         assertThat(five.acquire(request(redlock, Duration.ZERO))).isEmpty();
         assertThat(three.acquire(request(other, Duration.ofMillis(50)))).isEmpty();
-        assertThat(other.tryAcquire(name)).as("a member that still uses a plain lock").isEmpty();
+        assertThat(other.tryAcquire(name))
+                .as("a member that still uses a plain lock")
+                .isEmpty();
 
         old.forEach(Lease::release);
         assertThat(all(ask(five, redlock, LONG, 3))).hasSize(3);
@@ -165,7 +173,8 @@ final class PermitsIT {
         });
 
         soon().until(() -> redlock.waiters() == 0 && redlock.leases() == 0);
-        assertThat(all(ask(new Permits(other, 2), other, Duration.ofSeconds(5), 2))).hasSize(2);
+        assertThat(all(ask(new Permits(other, 2), other, Duration.ofSeconds(5), 2)))
+                .hasSize(2);
     }
 
     @Test
@@ -175,10 +184,11 @@ final class PermitsIT {
 
         redlock.close();
 
-        assertThat(waiters).allSatisfy(waiter -> assertThat(waiter)
-                .failsWithin(LONG)
-                .withThrowableThat()
-                .withCauseInstanceOf(RedlockClosedException.class));
+        assertThat(waiters)
+                .allSatisfy(waiter -> assertThat(waiter)
+                        .failsWithin(LONG)
+                        .withThrowableThat()
+                        .withCauseInstanceOf(RedlockClosedException.class));
     }
 
     @Test
@@ -193,7 +203,8 @@ final class PermitsIT {
         return engine.request(name).autoExtend(true).timeout(timeout);
     }
 
-    private List<CompletableFuture<Optional<Lease>>> ask(Permits permits, Redlock engine, Duration timeout, int callers) {
+    private List<CompletableFuture<Optional<Lease>>> ask(
+            Permits permits, Redlock engine, Duration timeout, int callers) {
         return Stream.generate(() -> permits.acquireAsync(request(engine, timeout), Runnable::run))
                 .limit(callers)
                 .toList();

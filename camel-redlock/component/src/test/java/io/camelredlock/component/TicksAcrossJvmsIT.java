@@ -45,7 +45,8 @@ final class TicksAcrossJvmsIT {
         try (RedisNodes nodes = start(topology);
                 TickingMembers cluster = new TickingMembers(nodes.addresses())) {
             IntStream.range(0, isFull ? 8 : LONG ? 4 : 3).forEach(number -> cluster.add());
-            soon().atMost(Duration.ofMinutes(5)).until(() -> cluster.members.stream().allMatch(member -> member.up));
+            soon().atMost(Duration.ofMinutes(5))
+                    .until(() -> cluster.members.stream().allMatch(member -> member.up));
             soon().alias("a first run").until(() -> !cluster.runs("fast").isEmpty());
             long first = (System.currentTimeMillis() / SLOW_MILLIS + 1) * SLOW_MILLIS;
             int ticks = isFull ? 60 : LONG ? 12 : 2;
@@ -63,7 +64,12 @@ final class TicksAcrossJvmsIT {
             System.out.printf(
                     "%s: %d slow ticks finished, %d pauses, ms from a kill to the repeat %s; %d fast runs, %d fast ticks"
                             + " dropped by some member%n",
-                    topology, ticks, pauses, millisFromKillToRepeat, cluster.runs("fast").size(), cluster.droppedFast.size());
+                    topology,
+                    ticks,
+                    pauses,
+                    millisFromKillToRepeat,
+                    cluster.runs("fast").size(),
+                    cluster.droppedFast.size());
         }
     }
 
@@ -84,10 +90,13 @@ final class TicksAcrossJvmsIT {
 
     /** Kills the worker in phase 0 and pauses it in phase 3. In every phase the tick must finish. */
     private void disturb(TickingMembers cluster, long tick, int phase) {
-        Run run = soon().alias("the start of tick " + tick).until(() -> runs(cluster, tick), runs -> !runs.isEmpty()).get(0);
+        Run run = soon().alias("the start of tick " + tick)
+                .until(() -> runs(cluster, tick), runs -> !runs.isEmpty())
+                .get(0);
         if (phase == 0) {
             run.member.kill();
-            Run repeat = soon().until(() -> runs(cluster, tick), runs -> runs.size() > 1).get(1);
+            Run repeat = soon().until(() -> runs(cluster, tick), runs -> runs.size() > 1)
+                    .get(1);
             millisFromKillToRepeat.add((repeat.began - run.member.killed) / 1_000_000);
         } else if (phase == 3) {
             run.member.process.freeze();
@@ -107,7 +116,8 @@ final class TicksAcrossJvmsIT {
     }
 
     private static void checkFastTicks(TickingMembers cluster, long first, long last) {
-        soon().untilAsserted(() -> assertThat(LongStream.iterate(first, tick -> tick <= last, tick -> tick + FAST_MILLIS)
+        soon().untilAsserted(() -> assertThat(LongStream.iterate(
+                                first, tick -> tick <= last, tick -> tick + FAST_MILLIS)
                         .filter(tick -> !cluster.isFinished("fast", tick) && !cluster.droppedFast.contains(tick)))
                 .as("fast ticks that were neither finished nor dropped")
                 .isEmpty());
