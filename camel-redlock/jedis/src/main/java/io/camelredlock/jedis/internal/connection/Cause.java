@@ -7,6 +7,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -19,7 +20,16 @@ public final class Cause {
     /** Jedis' message for a reply that begins like a TLS alert. */
     private static final String TLS_ALERT = "Unknown reply: " + (char) 0x15;
 
+    /** The ways in which one outage shows itself while a server goes down and stays away. */
+    private static final Pattern UNREACHABLE = Pattern.compile("(?i)" + CLOSED
+            + "|the connection broke|no answer in time|connection (refused|timed out)|no route to host");
+
     private Cause() {}
+
+    /** Whether the cause says only that the server cannot be reached. A cause that suggests TLS says more. */
+    static boolean isUnreachable(String cause) {
+        return UNREACHABLE.matcher(cause).find() && !cause.contains("TLS");
+    }
 
     public static String of(Throwable failure) {
         if (failure instanceof JedisDataException error) {

@@ -36,7 +36,8 @@ public final class ProblemLog {
 
     /** Logs a lasting problem once. One that has to wait for the end of the quiet minute is logged by a later call. */
     public synchronized void failing(String cause, long nowNanos) {
-        if (!cause.equals(loggedCause) && (isNews(cause, nowNanos) || (loggedCause.isEmpty() && mayRecur(nowNanos)))) {
+        boolean isSame = cause.equals(loggedCause) || (Cause.isUnreachable(cause) && Cause.isUnreachable(loggedCause));
+        if (!isSame && (isNews(cause, nowNanos) || (loggedCause.isEmpty() && mayRecur(nowNanos)))) {
             loggedCause = cause;
             LOG.warn("{} {}: {}", subject, failure, cause);
         }

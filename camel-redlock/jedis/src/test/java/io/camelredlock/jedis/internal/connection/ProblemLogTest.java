@@ -48,6 +48,21 @@ class ProblemLogTest {
     }
 
     @Test
+    void oneOutageIsOneLineHoweverTheConnectionsFail() {
+        try (CapturedLog captured = new CapturedLog()) {
+            log.failing("the connection broke: Connection reset", 0);
+            log.failing("Connection refused", 1);
+            log.failing("no answer in time", 2 * MINUTE);
+            log.failing("authentication failed", 2 * MINUTE);
+
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.contains("Node a:1"))
+                    .map(line -> line.replaceFirst(".*no vote: ", ""))
+                    .containsExactly("the connection broke: Connection reset", "authentication failed");
+        }
+    }
+
+    @Test
     void aFlappingNodeCausesFewLinesAndStillReportsTheOutageThatLasts() {
         try (CapturedLog captured = new CapturedLog()) {
             for (int i = 0; i < 100; i++) {
