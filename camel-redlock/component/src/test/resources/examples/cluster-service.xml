@@ -2,7 +2,6 @@
   <bean name="cluster" type="io.camelredlock.component.RedlockClusterService">
     <properties>
       <property key="nodes" value="{{redis.nodes}}"/>
-      <property key="ttl" value="4s"/>
     </properties>
   </bean>
   <route id="orders">

@@ -3,7 +3,6 @@
       type: io.camelredlock.component.RedlockClusterService
       properties:
         nodes: "{{redis.nodes}}"
-        ttl: 4s
 - route:
     id: orders
     from:

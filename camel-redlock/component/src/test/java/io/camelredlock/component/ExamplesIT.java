@@ -43,7 +43,7 @@ final class ExamplesIT {
         try {
             await().atMost(SOON).until(() -> journal.has("works"));
             RedlockClusterService service = main.getCamelContext().hasService(RedlockClusterService.class);
-            assertThat(service.getTtl()).isEqualTo(4_000);
+            assertThat(service.getNodes()).isEqualTo(REDIS.nodes().addresses());
         } finally {
             main.stop();
         }
@@ -53,7 +53,6 @@ final class ExamplesIT {
     void aServiceThatIsBoundToMainLeads() throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(REDIS.nodes().addresses());
-        service.setTtl(4_000);
         Main main = new Main();
         main.bind("cluster", service);
         main.configure().addRoutesBuilder(new RouteBuilder() {
@@ -86,7 +85,6 @@ final class ExamplesIT {
         try {
             await().atMost(SOON).until(() -> journal.has("works"));
             RedlockClusterService service = main.getCamelContext().hasService(RedlockClusterService.class);
-            assertThat(service.getTtl()).isEqualTo(4_000);
             assertThat(service.views().member().id()).startsWith("orders-");
         } finally {
             main.stop();
@@ -99,7 +97,7 @@ final class ExamplesIT {
         String nodes = redis.addresses();
         Processor work = journal.step("works");
         RedlockClusterService cluster = new RedlockClusterService();
-        cluster.setNodes(nodes); // "r1:6379,r2:6379,r3:6379"
+        cluster.setNodes(nodes); // such as "redis:6379"
         context.addService(cluster);
         context.addRoutes(new RouteBuilder() {
             @Override

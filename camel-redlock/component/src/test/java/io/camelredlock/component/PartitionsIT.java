@@ -134,8 +134,9 @@ final class PartitionsIT {
     /** Each partition writes its name once at each gain. The step has an id, which must not collide between the routes. */
     private TestMember member(RedisNodes nodes, String name, String partitions) throws Exception {
         TestMember member = TestMember.of(nodes, name);
-        member.service.setBalance(true);
-        member.service.setPartitions(Map.of("shard", partitions));
+        RedlockClusterService service = member.service;
+        service.setBalance(true);
+        service.setPartitions(Map.of("shard", partitions));
         return member.route(new RouteBuilder() {
             @Override
             public void configure() {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.camel.CamelContext;
+import org.apache.camel.util.StopWatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,7 @@ public final class Balancer {
     private final CamelContext context;
     private final int weight;
     private final Collection<? extends BalancedElection> all;
+    private final StopWatch clock = new StopWatch();
     private final CoalescingTask task = new CoalescingTask("balance the namespaces", this::balance);
 
     private volatile Map<String, Integer> shares = Map.of();
@@ -88,7 +90,7 @@ public final class Balancer {
         if (current == null) {
             return;
         }
-        long now = System.nanoTime();
+        long now = Duration.ofMillis(clock.taken()).toNanos();
         boolean wasRead = current.isRead();
         Situation situation = situation(elections, current.others());
         current.publish(new GroupEntry(situation.self(), ++version), now);

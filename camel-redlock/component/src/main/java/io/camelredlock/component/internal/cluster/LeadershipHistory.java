@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
+import org.apache.camel.util.StopWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ final class LeadershipHistory implements ElectionListener {
     private final ViewListeners listeners;
     private final AtomicInteger transitions = new AtomicInteger();
     private volatile String lastLoss = "";
-    private volatile long followedSinceNanos = System.nanoTime();
+    private volatile StopWatch following = new StopWatch();
     private String followed = "";
     private boolean leads;
     private Optional<String> announced = Optional.empty();
@@ -53,7 +54,7 @@ final class LeadershipHistory implements ElectionListener {
         OptionalLong token = election.map(LeaderElection::heldFencingToken).orElse(OptionalLong.empty());
         Duration age = election.filter(known -> known.leader().equals(Optional.of(state.leader())))
                 .flatMap(LeaderElection::leaderAge)
-                .orElse(Duration.ofNanos(System.nanoTime() - followedSinceNanos)); // the balancer named the leader
+                .orElse(Duration.ofMillis(following.taken())); // the balancer named the leader
         return new NamespaceReport(
                 namespace,
                 state.leads() ? Role.LEADER : roleOfOther(view, token, disabled),
@@ -107,7 +108,7 @@ final class LeadershipHistory implements ElectionListener {
     private void follow(String namespace, String leader) {
         if (!leader.equals(followed)) {
             followed = leader;
-            followedSinceNanos = System.nanoTime();
+            following = new StopWatch();
             LOG.info("Member {} leads '{}'; this member follows", SafeText.line(leader), SafeText.line(namespace));
         }
     }

@@ -1,0 +1,7 @@
+camel:
+  cluster:
+    redlock:
+      balance: true
+      partitions:
+        tenant: [acme, globex]
+        big-shard: 2
