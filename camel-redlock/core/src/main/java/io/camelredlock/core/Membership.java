@@ -60,17 +60,12 @@ public final class Membership {
     private long refreshes;
 
     Membership(NodeGroup nodes, UserCallbacks callbacks, ReleaseNotifications notifications) {
-        this(nodes, callbacks, notifications, Resource.MEMBERS, nodes.options().ttl());
+        this(nodes, callbacks, notifications, Resource.MEMBERS);
     }
 
-    private Membership(
-            NodeGroup nodes,
-            UserCallbacks callbacks,
-            ReleaseNotifications notifications,
-            Resource list,
-            Duration renewal) {
+    private Membership(NodeGroup nodes, UserCallbacks callbacks, ReleaseNotifications notifications, Resource list) {
         this.list = list;
-        this.renewal = renewal;
+        this.renewal = nodes.options().ttl().dividedBy(list.equals(Resource.MEMBERS) ? 1 : LIVES);
         this.entry = nodes.options().memberId();
         this.nodes = nodes;
         this.timers = nodes.timers();
@@ -89,8 +84,7 @@ public final class Membership {
      */
     public Membership group(String name) {
         Resource key = new Resource(Resource.Space.MEMBERS, "group:" + name);
-        Duration often = options.ttl().dividedBy(LIVES);
-        Membership group = new Membership(nodes, callbacks, notifications, key, often);
+        Membership group = new Membership(nodes, callbacks, notifications, key);
         groups.add(group);
         return group;
     }

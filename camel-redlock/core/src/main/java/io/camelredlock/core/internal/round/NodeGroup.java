@@ -102,6 +102,9 @@ public final class NodeGroup {
 
     /** Rejects a resource whose name cannot be a key. */
     public void check(Resource resource) {
+        if (resource.space() == Resource.Space.MARK) {
+            throw new IllegalArgumentException("resource " + resource + " is no lock: use Redlock.marks");
+        }
         nodes.get(0).check(resource);
     }
 

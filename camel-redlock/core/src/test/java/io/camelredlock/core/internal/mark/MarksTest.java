@@ -182,6 +182,13 @@ class MarksTest {
                 .withMessageStartingWith("retention");
     }
 
+    @Test
+    void aMarkCannotBeTreatedAsALock() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> member.redlock().forceRelease(MARK))
+                .withMessageContaining("is no lock");
+    }
+
     private void cutMajority(boolean isCut) {
         member.link(0).down(isCut);
         member.link(1).down(isCut);

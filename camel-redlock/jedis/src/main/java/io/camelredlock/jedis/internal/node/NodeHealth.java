@@ -64,8 +64,8 @@ final class NodeHealth {
     }
 
     void granted() {
-        refusal = null;
         log.over();
+        refusal = null;
     }
 
     /** The server refused the command for a reason that applies to every grant. */

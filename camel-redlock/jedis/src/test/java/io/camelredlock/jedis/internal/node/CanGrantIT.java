@@ -99,7 +99,7 @@ final class CanGrantIT extends SingleNodeFixture {
             String sameNode = redis.address().replace("127.0.0.1", "localhost");
             Redlock second = engines.connect(Engines.options().nodes(sameNode), Engines.ttl(TTL));
 
-            assertStaysUnfit(second, ".*clusterId.*as written.*the same addresses.*the same clusterId.*", log);
+            assertStaysUnfit(second, ".*clusterId.*own keyPrefix.*the same addresses.*the same clusterId.*", log);
             first.close();
             assertIsWellUnasked(second, log); // the first member's fingerprint expires
         }
