@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.core.RedlockException;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
@@ -21,41 +23,63 @@ final class ManyMarks {
     private static final int LAPS = 5;
     private static final Duration LATER = Duration.ofHours(3);
 
-    private ManyMarks() {}
+    private final LongAdder failures = new LongAdder();
+    private final RedisNodes nodes;
+    private final long emptyBytes;
+
+    private ManyMarks(RedisNodes nodes) {
+        this.nodes = nodes;
+        this.emptyBytes = usedBytes();
+    }
 
     public static void main(String[] arguments) throws Exception {
-        int lapKeys = Scale.of(arguments).pick(50_000, 1_000_000) / LAPS;
+        // A sixteenth of the keys fills the hash tables of Redis to the same degree.
+        int lapKeys = Scale.of(arguments).pick(62_500, 1_000_000) / LAPS;
         Report report = new Report("many-marks");
         try (RedisNodes nodes = RedisNodes.start(1);
                 NewKeys repository = new NewKeys(nodes)) {
-            RedisNode node = nodes.get(0);
+            ManyMarks marks = new ManyMarks(nodes);
             for (int lap = 1; lap <= LAPS; lap++) {
-                Usage before = Usage.now(nodes);
-                ManyKeys.sendUntil(
-                        new AtomicInteger(),
-                        lapKeys,
-                        key -> repository.acquire(key).run());
-                Usage after = Usage.now(nodes);
-                report.add(memory("now", lap * lapKeys, node)
-                        .with("usPerKey", (after.nanos() - before.nanos()) / 1e3 / lapKeys)
-                        .with("clientCpuUs", (after.clientNanos() - before.clientNanos()) / 1e3 / lapKeys)
-                        .with("nodeCpuUs", (after.nodeMicros() - before.nodeMicros()) / lapKeys));
+                report.add(marks.lap(repository, lapKeys, lap * lapKeys));
             }
-            deleteWhatExpiresSoon(node);
-            report.add(memory("3 h later", LAPS * lapKeys, node));
+            deleteWhatExpiresSoon(nodes.get(0));
+            report.add(marks.memory("3 h later", LAPS * lapKeys));
         }
         report.print();
     }
 
-    private static Row memory(String when, int keys, RedisNode node) {
-        double bytes = Long.parseLong(node.info("used_memory"));
+    private Row lap(NewKeys repository, int keys, int total) throws InterruptedException {
+        Usage before = Usage.now(nodes);
+        ManyKeys.sendUntil(new AtomicInteger(), keys, key -> finishOne(repository));
+        Usage after = Usage.now(nodes);
+        return memory("now", total)
+                .with("usPerKey", (after.nanos() - before.nanos()) / 1e3 / keys)
+                .with("clientCpuUs", (after.clientNanos() - before.clientNanos()) / 1e3 / keys)
+                .with("nodeCpuUs", (after.nodeMicros() - before.nodeMicros()) / keys)
+                .with("failures", failures.sumThenReset());
+    }
+
+    private void finishOne(NewKeys repository) {
+        try {
+            repository.acquire(0).run();
+        } catch (RedlockException | IllegalStateException failed) {
+            failures.increment();
+        }
+    }
+
+    private Row memory(String when, int keys) {
+        long bytes = usedBytes();
         return new Row()
                 .with("when", when)
                 .with("keys", keys)
-                .with("redisKeys", (long) node.ask(Jedis::dbSize))
+                .with("redisKeys", (long) nodes.get(0).ask(Jedis::dbSize))
                 .with("redisMb", bytes / 1e6)
-                .with("bytesPerKey", bytes / keys)
+                .with("bytesPerKey", (bytes - emptyBytes) / keys)
                 .with("heapKb", ManyKeys.usedBytes() / 1024);
+    }
+
+    private long usedBytes() {
+        return Long.parseLong(nodes.get(0).info("used_memory"));
     }
 
     private static void deleteWhatExpiresSoon(RedisNode node) {
