@@ -36,11 +36,13 @@ public final class Benchmarks {
             "TakeoverCost",
             "EventCosts",
             "Namespaces",
+            "Spreading",
             "LeaseQuestions",
             "RouteSteps",
             "ManyKeys",
             "OnceCost",
-            "ManyMarks");
+            "ManyMarks",
+            "BusyPermits");
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private Benchmarks() {}
