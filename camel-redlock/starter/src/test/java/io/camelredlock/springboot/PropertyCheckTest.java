@@ -32,6 +32,7 @@ final class PropertyCheckTest {
         "camel.cluster.redlock.host, nodes",
         "camel.cluster.redlock.url, nodes",
         "camel.cluster.redlock.node.timeout, node-timeout",
+        "camel.cluster.redlock.partitions, partitions.NAME",
         "camel.component.redlock.keyPrefx, key-prefix",
         "CAMEL_CLUSTER_REDLOCK_PASWORD, password",
         "CAMEL_COMPONENT_REDLOCK_NODE_TIMOUT, node-timeout"
@@ -64,6 +65,7 @@ final class PropertyCheckTest {
                                         "previous-nodes[1]")
                                 .map(name -> "camel.cluster.redlock." + name))
                 .flatMap(names -> names)
+                .filter(key -> !key.endsWith(".partitions"))
                 .toArray(String[]::new);
         Map<String, Object> variables = Stream.of(keys)
                 .flatMap(key -> Stream.of(key, key.replace("-", "")))

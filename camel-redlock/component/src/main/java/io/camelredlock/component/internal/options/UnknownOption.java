@@ -21,6 +21,7 @@ final class UnknownOption {
             "db", "database",
             "prefix|namespace", "keyPrefix");
 
+    private static final Set<String> MAPS = Set.of("attributes", "partitions");
     private static final Set<String> OF_ONE_LOCK = Set.of("maxhold", "onlost");
 
     private UnknownOption() {}
@@ -30,6 +31,9 @@ final class UnknownOption {
         String typed = letters(name).replaceFirst("^camel(cluster|component)redlock(configuration)?", "");
         String nearest = nearest(typed, options);
         String message = name + " is not an option. The nearest option is " + StringHelper.camelCaseToDash(nearest);
+        if (MAPS.contains(nearest)) {
+            return message + ".NAME";
+        }
         if (OF_ONE_LOCK.contains(typed)) {
             return message + ", but you can set this one for each lock, on the redlock: endpoint or the RedlockPolicy";
         }
