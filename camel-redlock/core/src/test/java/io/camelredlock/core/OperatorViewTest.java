@@ -70,7 +70,7 @@ class OperatorViewTest implements Metrics {
 
     @Test
     void aRefusedCallerLearnsTheHolderEvenIfItWaitedBehindAnother() {
-        cluster.tryAcquire(b, "job").orElseThrow();
+        assertThat(cluster.tryAcquire(b, "job")).isPresent();
         CompletableFuture<Optional<Lease>> first = waitFor("job", 5);
         List<String> holders = new ArrayList<>();
         LeaseRequest request = a.redlock().request("job").timeout(Duration.ofMillis(500));

@@ -10,7 +10,8 @@ public final class Printable {
     public static String of(Object subject) {
         String text = subject.toString();
         StringBuilder shown = new StringBuilder(text.length());
-        for (char c : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
             switch (Character.getType(c)) {
                 case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
                     shown.append(String.format("\\u%04x", (int) c));

@@ -18,7 +18,7 @@ public final class Retries {
 
     private final Timers timers;
     private final RedlockOptions options;
-    private final Set<CompletableFuture<Void>> pauses = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> paused = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     public Retries(Timers timers, RedlockOptions options) {
@@ -42,42 +42,46 @@ public final class Retries {
         Guard.whenDone(round.get(), (value, failure) -> {
             if (failure == null) {
                 result.complete(value);
-            } else if (Waiting.cause(failure) instanceof QuorumUnreachableException && nanosUntil(giveUpNanos) > 0) {
-                pause(nanosUntil(giveUpNanos), () -> run(giveUpNanos, round, result), result);
-            } else {
-                result.completeExceptionally(failure);
+                return;
+            }
+            boolean isRepeated = false;
+            try {
+                isRepeated = Waiting.cause(failure) instanceof QuorumUnreachableException
+                        && pause(giveUpNanos, () -> run(giveUpNanos, round, result));
+            } finally {
+                if (!isRepeated) {
+                    result.completeExceptionally(failure);
+                }
             }
         });
     }
 
-    private void pause(long longestNanos, Runnable then, CompletableFuture<?> result) {
-        CompletableFuture<Void> pause = new CompletableFuture<>();
-        pauses.add(pause);
-        Guard.whenDone(pause, (over, never) -> {
-            pauses.remove(pause);
-            then.run();
-        });
-        try {
-            long nanos = options.retryDelay().toNanos()
-                    + timers.jitter(options.retryJitter().toNanos());
-            timers.after(Math.min(nanos, longestNanos), () -> pause.complete(null));
-        } catch (RuntimeException | Error noTimer) {
-            pauses.remove(pause);
-            result.completeExceptionally(noTimer);
+    /** Schedules the next round, and returns false if no time is left for one. */
+    private boolean pause(long giveUpNanos, Runnable next) {
+        long leftNanos = giveUpNanos - timers.nowNotAhead();
+        if (leftNanos <= 0) {
+            return false;
         }
+        long nanos = options.retryDelay().toNanos()
+                + timers.jitter(options.retryJitter().toNanos());
+        paused.add(next);
+        timers.after(Math.min(nanos, leftNanos), () -> resume(next));
         if (closed) {
-            pause.complete(null);
+            resume(next);
         }
+        return true;
     }
 
-    private long nanosUntil(long nanos) {
-        return nanos - timers.nowNotAhead();
+    private void resume(Runnable next) {
+        if (paused.remove(next)) {
+            next.run();
+        }
     }
 
     /** Ends the pauses, because the timers may stop with the engine. */
     public CompletableFuture<Void> close() {
         closed = true;
-        pauses.forEach(pause -> pause.complete(null));
+        paused.forEach(this::resume);
         return CompletableFuture.completedFuture(null);
     }
 }

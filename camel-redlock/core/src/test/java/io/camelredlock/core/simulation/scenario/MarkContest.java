@@ -29,7 +29,7 @@ final class MarkContest {
     private static final long MILLI = 1_000_000;
     private static final String TICKS = "ticks";
 
-    private record Process(ClientClock clock, List<ModelNode> links, Redlock redlock, Marks marks) {}
+    private record Worker(ClientClock clock, List<ModelNode> links, Redlock redlock, Marks marks) {}
 
     /** A key is done when its mark has reached the number. */
     private record Task(String key, long number) {}
@@ -37,7 +37,7 @@ final class MarkContest {
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random;
     private final List<ModelServer> servers;
-    private final List<Process> processes = new ArrayList<>();
+    private final List<Worker> processes = new ArrayList<>();
     private final MarkReferee referee;
     private boolean isCalm;
 
@@ -67,7 +67,7 @@ final class MarkContest {
         return referee;
     }
 
-    private Process start() {
+    private Worker start() {
         ClientClock clock = new ClientClock(time, 1);
         List<ModelNode> links = servers.stream()
                 .map(server -> new ModelNode(time, clock, server))
@@ -82,12 +82,12 @@ final class MarkContest {
                         .build(),
                 new Environment(clock, clock, Runnable::run, random, () -> {}, Metrics.NONE));
         Marks marks = redlock.marks(MarkReferee.NAME, Duration.ofHours(1)).timeout(TTL);
-        Process process = new Process(clock, links, redlock, marks);
+        Worker process = new Worker(clock, links, redlock, marks);
         next(process);
         return process;
     }
 
-    private void next(Process process) {
+    private void next(Worker process) {
         if (!isCalm) {
             process.clock().schedule(() -> acquire(process, task()), random.nextLong(100 * MILLI));
         }
@@ -100,7 +100,7 @@ final class MarkContest {
         return random.nextInt(3) == 0 ? new Task(TICKS, number) : new Task("key-" + number, 0);
     }
 
-    private void acquire(Process process, Task task) {
+    private void acquire(Worker process, Task task) {
         Guard.whenDone(
                 process.redlock()
                         .acquireAsync(
@@ -114,7 +114,7 @@ final class MarkContest {
                 });
     }
 
-    private void read(Process process, Task task, Lease lease) {
+    private void read(Worker process, Task task, Lease lease) {
         MarkReferee.Reading reading = referee.reading(task.key());
         Guard.whenDone(process.marks().readAsync(task.key()), (found, failure) -> {
             if (failure == null) {
@@ -129,7 +129,7 @@ final class MarkContest {
         });
     }
 
-    private void write(Process process, Task task, Lease lease) {
+    private void write(Worker process, Task task, Lease lease) {
         Guard.whenDone(process.marks().writeAsync(task.key(), task.number()), (written, failure) -> {
             if (failure == null) {
                 referee.finished(task.key(), task.number());
@@ -138,14 +138,14 @@ final class MarkContest {
         });
     }
 
-    private void release(Process process, Lease lease) {
+    private void release(Worker process, Lease lease) {
         lease.releaseAsync();
         next(process);
     }
 
     private void fault() {
         int victim = random.nextInt(PROCESSES);
-        Process process = processes.get(victim);
+        Worker process = processes.get(victim);
         int node = random.nextInt(servers.size());
         ModelServer server = servers.get(node);
         ModelNode link = process.links().get(node);
