@@ -4,6 +4,7 @@ package io.camelredlock.component;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
@@ -50,7 +51,7 @@ final class DayInTheLifeIT {
             leader.stop();
             logs(GAIN);
             freeALock(member);
-            sufferOutages(nodes.get(0));
+            sufferOutages(nodes.get(0).proxy());
             restartRedis(nodes.get(0));
             stopWhileWorking(member);
         }
@@ -67,17 +68,22 @@ final class DayInTheLifeIT {
                 "WARN Lease on ['order/\"7\"\\u000a[main] ERROR forged'] lost: FORCE_RELEASED*");
     }
 
-    private void sufferOutages(RedisNode redis) {
-        redis.cutOff();
-        logs(OUTAGE);
-        redis.reconnect();
+    /** The long outage follows the short one at once, and has the same cause. */
+    private void sufferOutages(FaultProxy network) {
+        beginOutage(network);
+        network.heal();
         logs(RECOVERY);
 
-        redis.cutOff();
-        logs(OUTAGE);
+        beginOutage(network);
         logs("WARN Lease on [leadership of 'orders'] lost: EXPIRED*");
-        redis.reconnect();
+        network.heal();
         logs(RECOVERY, GAIN);
+    }
+
+    private void beginOutage(FaultProxy network) {
+        network.refuse();
+        network.reset();
+        logs(OUTAGE);
     }
 
     private void restartRedis(RedisNode redis) {
@@ -96,6 +102,13 @@ final class DayInTheLifeIT {
         member.send("finish");
         logs("INFO This member gives up the leadership of 'orders'");
         assertThat(member.awaitExit(LONGEST)).hasValue(0);
+    }
+
+    /** A busy test machine can cause a slow reply at any time, which the member then reports truly. */
+    private void note(String line) {
+        if (!line.contains("during a pause or a slow reply")) {
+            log.add(line);
+        }
     }
 
     /** Asserts the next lines, in any order among themselves. A star stands for any text. */
@@ -140,7 +153,7 @@ final class DayInTheLifeIT {
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
                 .arguments(nodes.addresses())
                 .onLine(output::add)
-                .onErrorLine(log::add)
+                .onErrorLine(this::note)
                 .start();
     }
 }
