@@ -120,6 +120,7 @@ final class ActuatorEndpointIT {
         long token = a.namespace().getLong("fencingToken");
         assertThat(a.post("/resign", reports).status()).isEqualTo(200);
         await().atMost(SOON).until(() -> a.namespace().getLong("fencingToken") != token);
+        await().atMost(SOON).until(() -> competes(a) && competes(b));
     }
 
     @Test
@@ -175,6 +176,10 @@ final class ActuatorEndpointIT {
         assertBad(a.get("/locks?limit=1000000"), "limit");
         assertBad(a.post("/free", Map.of("name", "x")), "parameter grant");
         assertBad(a.post("/disable", Map.of("name", "report")), "It has [\"reports\"]");
+    }
+
+    private static boolean competes(ActuatorClient member) throws Exception {
+        return List.of("leader", "follower").contains(member.namespace().getString("role"));
     }
 
     private static void assertBad(Reply reply, String words) {
