@@ -90,7 +90,10 @@ final class DayInTheLifeIT {
         redis.kill();
         logs(OUTAGE);
         redis.restartEmpty();
-        logs(RECOVERY, "WARN Lease on [leadership of 'orders'] lost: *Redis lost the lock*", "INFO *restart*");
+        logs(
+                RECOVERY,
+                "WARN Lease on [leadership of 'orders'] lost: *Redis lost the lock*",
+                "INFO Node 127.0.0.1:*: Redis restarted. New locks wait * ms*");
         logs(GAIN);
     }
 

@@ -168,6 +168,16 @@ final class ActuatorEndpointIT {
     }
 
     @Test
+    void namesThePermissionThatTheListLacks() throws Exception {
+        redis.get(0).command("ACL", "SETUSER", "default", "-scan");
+        Reply reply = a.get("/locks");
+        redis.get(0).command("ACL", "SETUSER", "default", "+scan");
+
+        assertThat(reply.status()).isEqualTo(503);
+        assertThat(reply.json().getString("error")).contains("+scan");
+    }
+
+    @Test
     void namesBadInput() throws Exception {
         assertBad(a.get("/holder"), "parameter name");
         assertBad(a.get("/holder?name=" + "x".repeat(1025)), "limit is 1024");
