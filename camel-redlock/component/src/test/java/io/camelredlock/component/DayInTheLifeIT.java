@@ -109,7 +109,7 @@ final class DayInTheLifeIT {
 
     /** A busy test machine can cause a slow reply at any time, which the member then reports truly. */
     private void note(String line) {
-        if (!line.contains("during a pause or a slow reply")) {
+        if (!line.contains("during a pause or a slow reply") && !line.contains("longer than half of nodeTimeout")) {
             log.add(line);
         }
     }
