@@ -55,8 +55,10 @@ final class SpringOptionsTest {
     @ValueSource(strings = {SERVICE, COMPONENT})
     void everyOptionArrives(String prefix) {
         List<CatalogOption> all = prefix.equals(SERVICE) ? CatalogOption.ofService() : CatalogOption.ofComponent();
-        List<CatalogOption> options =
-                all.stream().filter(option -> !option.takesBean()).toList();
+        List<CatalogOption> options = all.stream()
+                .filter(option -> !option.takesBean())
+                .filter(option -> !option.name().equals("partitions")) // a map: see SpringBootPartitionsIT
+                .toList();
         assertThat(options).hasSizeGreaterThan(25);
 
         application(prefix)

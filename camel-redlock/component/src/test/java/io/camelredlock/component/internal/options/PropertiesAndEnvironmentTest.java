@@ -159,30 +159,24 @@ final class PropertiesAndEnvironmentTest {
     }
 
     @Test
-    void partitionsComeFromPropertiesAndVariables() throws Exception {
+    void attributesAndPartitionsComeFromPropertiesAndVariables() throws Exception {
         CamelContext context = started(Map.of());
         Properties system = new Properties();
         system.setProperty("camel.cluster.redlock.partitions.my-Tenant", "a,b");
-        Map<String, String> environment =
-                Map.of("CAMEL_CLUSTER_REDLOCK_NODES", dead(1), "CAMEL_CLUSTER_REDLOCK_PARTITIONS_SHARD", "3");
+        Map<String, String> environment = Map.of(
+                "CAMEL_CLUSTER_REDLOCK_NODES",
+                dead(1),
+                "CAMEL_CLUSTER_REDLOCK_PARTITIONS_SHARD",
+                "3",
+                "CAMEL_CLUSTER_REDLOCK_ATTRIBUTES_DATA_CENTER",
+                "north");
 
         RedlockClusterService service = new PropertiesAndEnvironment(context, environment, system)
                 .service()
                 .orElseThrow();
 
-        assertThat(service.getPartitions()).isEqualTo(Map.of("my-Tenant", "a,b", "shard", "3"));
-    }
-
-    @Test
-    void attributesMayComeFromTheEnvironment() throws Exception {
-        Map<String, String> environment =
-                Map.of("CAMEL_CLUSTER_REDLOCK_NODES", dead(1), "CAMEL_CLUSTER_REDLOCK_ATTRIBUTES_DATA_CENTER", "north");
-
-        RedlockClusterService service = new PropertiesAndEnvironment(started(Map.of()), environment, new Properties())
-                .service()
-                .orElseThrow();
-
         assertThat(service.getAttributes()).isEqualTo(Map.of("data-center", "north"));
+        assertThat(service.getPartitions()).isEqualTo(Map.of("my-Tenant", "a,b", "shard", "3"));
     }
 
     @Test
