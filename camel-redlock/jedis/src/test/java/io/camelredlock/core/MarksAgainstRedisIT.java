@@ -68,7 +68,7 @@ class MarksAgainstRedisIT {
             found and isHigher(found, number) and found or number | number
             "#number > #other or #number == #other and number > other" | number > other
             "#number == #other and number > other"   | number + 0 > other + 0
-            writtenUnder == counter and found        | found
+            writtenUnder == counter and              | ""
             value == FORGOTTEN or math.abs           | math.abs
             or math.abs(now - counter) < longest     | ""
             math.abs(now - counter) < longest        | counter ~= '0'

@@ -3,6 +3,7 @@
 --
 -- A mark is 'counter:number', and counts only while the counter of its name has that value. The counter is the node's time at the last
 -- clearing, or absent for 0. A forgotten mark is 'forgotten' for the longest ttl, so that a read which is under way cannot restore it.
+-- A mark with the number 0 is the counter alone, because Redis stores an integer in less memory than a text.
 --
 -- KEYS    for each command the mark and, except behind a proxy, the counter of its name
 -- Shared  7 retention, ms
@@ -41,11 +42,11 @@ return 'OK' .. head .. each(function()
   end
 
   local value = call('GET', own)
-  local writtenUnder, found = string.match(value or '', '^(%d+):(%d+)$')
+  local writtenUnder, found = string.match(value or '', '^(%d+):?(%d*)$')
   if value and not found and value ~= FORGOTTEN then
     return 'REFUSED 0 the key holds something that is not a mark: delete it, or use another keyPrefix'
   end
-  found = writtenUnder == counter and found
+  found = writtenUnder == counter and (found == '' and '0' or found)
 
   local wasJustDeleted = value == FORGOTTEN or math.abs(now - counter) < longest
   if action == 'FORGET' then
@@ -56,7 +57,8 @@ return 'OK' .. head .. each(function()
     end
   elseif action == 'WRITE' or not wasJustDeleted then
     local left = string.format('%.0f', math.max(retention + 0, found and call('PTTL', own) or 0))
-    call('SET', own, counter .. ':' .. (found and isHigher(found, number) and found or number), 'PX', left)
+    local highest = found and isHigher(found, number) and found or number
+    call('SET', own, highest == '0' and counter or counter .. ':' .. highest, 'PX', left)
   end
   return found and 'OK 0 ' .. found
 end)
