@@ -26,6 +26,7 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -143,12 +144,12 @@ class AdminIT {
     void theListSpansManyPagesAndEndsAtItsLimit() {
         nodes.forEach(
                 node -> node.command("EVAL", "for i = 1, 10000 do redis.call('SET', 'other:' .. i, '') end", "0"));
-        List.of("a", "b", "c", "d", "e").forEach(name -> Engines.hold(worker, name));
+        IntStream.range(0, 60).forEach(number -> Engines.hold(worker, "lock-" + number));
         nodes.get(2).kill();
 
-        assertThat(admin.locks(5))
+        assertThat(admin.locks(60))
                 .returns(false, LockList::isTruncated)
-                .returns(5, list -> list.locks().size());
+                .returns(60, list -> list.locks().size());
         assertThat(admin.locks(2))
                 .returns(true, LockList::isTruncated)
                 .returns(2, list -> list.locks().size());

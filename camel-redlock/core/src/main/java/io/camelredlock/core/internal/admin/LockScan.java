@@ -13,6 +13,7 @@ import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +29,10 @@ import java.util.concurrent.CompletableFuture;
 public final class LockScan {
 
     private static final int MOST_PAGES = 2_000;
+
+    /** A larger burst would delay the extensions that share the connections. */
+    private static final int LOOKUPS_AT_ONCE = 25;
+
     private static final List<Resource> ANY_LOCK = List.of(Resource.lock("*"));
 
     private final NodeGroup nodes;
@@ -50,13 +55,17 @@ public final class LockScan {
         for (int page = 0; page < MOST_PAGES && !isComplete() && found.size() <= limit; page++) {
             nextPage();
         }
-        List<CompletableFuture<Optional<HeldLock>>> holders = found.stream()
-                .limit(limit)
-                .map(lock -> HolderRound.run(nodes, lock))
-                .toList();
-        return new LockList(
-                holders.stream().flatMap(holder -> Waiting.on(holder).stream()).toList(),
-                !isComplete() || found.size() > limit);
+        List<Resource> names = found.stream().limit(limit).toList();
+        List<HeldLock> locks = new ArrayList<>();
+        for (int from = 0; from < names.size(); from += LOOKUPS_AT_ONCE) {
+            List<CompletableFuture<Optional<HeldLock>>> holders = names.stream()
+                    .skip(from)
+                    .limit(LOOKUPS_AT_ONCE)
+                    .map(lock -> HolderRound.run(nodes, lock))
+                    .toList();
+            holders.forEach(holder -> Waiting.on(holder).ifPresent(locks::add));
+        }
+        return new LockList(locks, !isComplete() || found.size() > limit);
     }
 
     private boolean isComplete() {
