@@ -76,7 +76,7 @@ record CatalogOption(String name, JsonObject json) {
         return switch (json.getString("type")) {
             case "boolean" -> String.valueOf(!json.getBoolean("defaultValue"));
             case "number" -> "0.02";
-            default -> "700" + json.get("index");
+            default -> (json.getString("javaType").equals("int") ? "7" : "700") + json.get("index");
         };
     }
 }
