@@ -4,10 +4,11 @@ package io.camelredlock.component;
 import io.camelredlock.component.internal.cluster.NamespaceWatch;
 import io.camelredlock.component.internal.cluster.RedlockConsumer;
 import io.camelredlock.component.internal.lock.ComponentLocks;
+import io.camelredlock.component.internal.lock.EndpointStep;
 import io.camelredlock.component.internal.lock.LockSettings;
 import io.camelredlock.component.internal.lock.RedlockProducer;
 import io.camelredlock.component.internal.lock.ResourceNames;
-import io.camelredlock.component.internal.recipe.TickProducer;
+import io.camelredlock.component.internal.recipe.TickStep;
 import io.camelredlock.component.internal.recipe.WaitingTicks;
 import io.camelredlock.core.LeaseRequest;
 import java.util.function.BiFunction;
@@ -161,9 +162,8 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @Override
     public Producer createProducer() {
-        return operation == RedlockOperation.oncePerTick
-                ? new TickProducer(this, locks, ticks)
-                : new RedlockProducer(this, locks);
+        boolean isTick = operation == RedlockOperation.oncePerTick;
+        return new RedlockProducer(this, locks, isTick ? new TickStep(this, period, locks, ticks) : EndpointStep.LOCK);
     }
 
     @Override

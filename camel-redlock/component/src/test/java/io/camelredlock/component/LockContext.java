@@ -59,6 +59,16 @@ final class LockContext implements AutoCloseable {
                         .build());
     }
 
+    /** The component of a child JVM, in a new context and with default options apart from the ttl. */
+    static RedlockComponent componentOfAJvm(String nodes, Duration ttl) {
+        DefaultCamelContext own = new DefaultCamelContext();
+        own.disableJMX();
+        RedlockComponent component = own.getComponent("redlock", RedlockComponent.class);
+        component.getConfiguration().setNodes(nodes);
+        component.getConfiguration().setTtl(ttl.toMillis());
+        return component;
+    }
+
     RedlockComponent component() {
         return context.getComponent("redlock", RedlockComponent.class);
     }

@@ -7,8 +7,8 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.CamelContext;
 import org.apache.camel.ProducerTemplate;
-import org.apache.camel.impl.DefaultCamelContext;
 
 /**
  * A member JVM whose threads do 100 ms of work under 5 permits. The arguments are the nodes and the number of threads.
@@ -22,11 +22,8 @@ final class PermitJvm {
     private PermitJvm() {}
 
     public static void main(String[] arguments) throws Exception {
-        DefaultCamelContext context = new DefaultCamelContext();
-        context.disableJMX();
-        RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
-        component.getConfiguration().setNodes(arguments[0]);
-        component.getConfiguration().setTtl(TTL.toMillis());
+        RedlockComponent component = LockContext.componentOfAJvm(arguments[0], TTL);
+        CamelContext context = component.getCamelContext();
         AtomicBoolean stuck = new AtomicBoolean();
         context.addRoutes(TestRoutes.of(r -> r.from("direct:call")
                 .to("redlock:partner?permits=5&timeout=2m")

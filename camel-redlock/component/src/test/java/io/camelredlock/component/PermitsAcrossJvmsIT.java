@@ -64,23 +64,27 @@ final class PermitsAcrossJvmsIT {
             soon().alias("five inside again").until(() -> mostInside(killed + 1) == 5);
 
             assertThat(mostInside(Long.MIN_VALUE)).isEqualTo(5);
-            List<Long> percent = IntStream.range(0, 3)
-                    .mapToObj(member -> 100
-                            * entries.stream()
-                                    .filter(entry -> entry.member() == member)
-                                    .count()
-                            / entries.size())
-                    .toList();
-            long back = of("enters").stream()
-                    .mapToLong(Event::nanos)
-                    .filter(nanos -> nanos > killed)
-                    .min()
-                    .orElseThrow();
-            System.out.printf(
-                    "%s: shares %s %%, first permit back %d ms after the kill%n",
-                    topology, percent, (back - killed) / 1_000_000);
-            assertThat(percent).allMatch(share -> share >= 20);
+            checkShares(topology, entries, killed);
         }
+    }
+
+    private void checkShares(String topology, List<Event> entries, long killed) {
+        List<Long> percent = IntStream.range(0, 3)
+                .mapToObj(member -> 100
+                        * entries.stream()
+                                .filter(entry -> entry.member() == member)
+                                .count()
+                        / entries.size())
+                .toList();
+        long back = of("enters").stream()
+                .mapToLong(Event::nanos)
+                .filter(nanos -> nanos > killed)
+                .min()
+                .orElseThrow();
+        System.out.printf(
+                "%s: shares %s %%, first permit back %d ms after the kill%n",
+                topology, percent, (back - killed) / 1_000_000);
+        assertThat(percent).allMatch(share -> share >= 20);
     }
 
     private JvmProcess member(RedisNodes nodes, int number, int threads) {

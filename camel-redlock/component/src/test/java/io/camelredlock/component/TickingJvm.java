@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.core.Lease;
 import java.time.Duration;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.impl.DefaultCamelContext;
 
 /**
  * A member JVM with a slow and a fast schedule. Its argument is the nodes. It prints {@code up}; then {@code begins},
@@ -24,11 +24,8 @@ final class TickingJvm {
     private TickingJvm() {}
 
     public static void main(String[] arguments) throws Exception {
-        DefaultCamelContext context = new DefaultCamelContext();
-        context.disableJMX();
-        RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
-        component.getConfiguration().setNodes(arguments[0]);
-        component.getConfiguration().setTtl(TTL.toMillis());
+        RedlockComponent component = LockContext.componentOfAJvm(arguments[0], TTL);
+        CamelContext context = component.getCamelContext();
         context.addRoutes(TestRoutes.of(routes -> {
             routes.onCompletion().process(exchange -> printDropped(component));
             schedule(routes, "slow", SLOW_MILLIS, 2_000);

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Starts {@link TickingJvm}s and collects what they report. Thread-safe. */
 final class TickingMembers implements AutoCloseable {
@@ -54,7 +55,7 @@ final class TickingMembers implements AutoCloseable {
         final String schedule;
         final long tick;
         final long began;
-        volatile Long ended;
+        volatile @Nullable Long ended;
         volatile boolean lost;
 
         Run(Member member, String[] words) {
@@ -88,11 +89,14 @@ final class TickingMembers implements AutoCloseable {
                 .onErrorLine(this::logged)
                 .start();
         volatile boolean up;
-        volatile Long killed;
+        volatile @Nullable Long killed;
 
-        void kill() {
-            killed = System.nanoTime();
+        /** Returns the time of the kill. */
+        long kill() {
+            long now = System.nanoTime();
+            killed = now;
             process.kill();
+            return now;
         }
 
         private void said(String line) {

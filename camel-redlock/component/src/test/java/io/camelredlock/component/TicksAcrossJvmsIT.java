@@ -94,10 +94,10 @@ final class TicksAcrossJvmsIT {
                 .until(() -> runs(cluster, tick), runs -> !runs.isEmpty())
                 .get(0);
         if (phase == 0) {
-            run.member.kill();
+            long killed = run.member.kill();
             Run repeat = soon().until(() -> runs(cluster, tick), runs -> runs.size() > 1)
                     .get(1);
-            millisFromKillToRepeat.add((repeat.began - run.member.killed) / 1_000_000);
+            millisFromKillToRepeat.add((repeat.began - killed) / 1_000_000);
         } else if (phase == 3) {
             run.member.process.freeze();
             soon().pollDelay(PAUSE).until(() -> true);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import io.camelredlock.component.LockNotHeldException;
+import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.lock.ExchangeLock.Terms;
 import io.camelredlock.core.Lease;
@@ -119,7 +121,7 @@ public final class ComponentLocks {
     }
 
     /** Whether this component has released the lease, although the nodes may not know yet. */
-    boolean isReleased(Lease lease) {
+    private boolean isReleased(Lease lease) {
         ExchangeLock lock = held.get(lease);
         return lock != null && lock.isEnded();
     }
@@ -141,8 +143,35 @@ public final class ComponentLocks {
                 .findAny();
     }
 
+    /** Finds a lock on this engine that covers the resources and that the exchange holds or was passed. */
+    Optional<ExchangeLock> find(List<String> resources, Exchange exchange) {
+        ExchangeLock last = null;
+        for (ExchangeLock lock : ExchangeLocks.ownedBy(exchange)) {
+            last = sharesEngineWith(lock) && lock.covers(resources) ? lock : last;
+        }
+        return last != null ? Optional.of(last) : passed(exchange).filter(lock -> lock.covers(resources));
+    }
+
+    ExchangeLock require(List<String> resources, Exchange exchange) throws LockNotHeldException {
+        Optional<ExchangeLock> found = find(resources, exchange);
+        if (found.isEmpty()) {
+            boolean copy = ExchangeLocks.all(exchange).stream().anyMatch(lock -> lock.covers(resources));
+            throw new LockNotHeldException(resources, copy);
+        }
+        return found.get();
+    }
+
+    /** Finds a lease that user code has put into the exchange property. */
+    private Optional<ExchangeLock> passed(Exchange exchange) {
+        Lease lease = exchange.getProperty(RedlockConstants.LEASE, Lease.class);
+        boolean known = lease == null
+                || isReleased(lease)
+                || ExchangeLocks.all(exchange).stream().map(ExchangeLock::lease).anyMatch(lease::equals);
+        return known ? Optional.empty() : Optional.of(passed(lease));
+    }
+
     /** Wraps a lease that another part of the process has put into the exchange. */
-    ExchangeLock passed(Lease lease) {
+    private ExchangeLock passed(Lease lease) {
         ExchangeLock known = held.get(lease);
         LockPurpose purpose = known == null ? LockPurpose.lock(lease) : known.purpose();
         return new ExchangeLock(lease, purpose, Terms.PASSED, engine, () -> held.remove(lease));

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
-import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.internal.lock.LockEntries.LockEntry;
 import io.camelredlock.component.internal.routes.LockTransfer;
 import io.camelredlock.core.Lease;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
@@ -130,34 +128,6 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
             }
         }
         return selected;
-    }
-
-    /** Finds a lock on this engine that covers the resources and that the exchange holds or was passed. */
-    static Optional<ExchangeLock> find(List<String> resources, Exchange exchange, ComponentLocks locks) {
-        ExchangeLock last = null;
-        for (ExchangeLock lock : ownedBy(exchange)) {
-            last = locks.sharesEngineWith(lock) && lock.covers(resources) ? lock : last;
-        }
-        return last != null ? Optional.of(last) : passed(exchange, locks).filter(lock -> lock.covers(resources));
-    }
-
-    static ExchangeLock require(List<String> resources, Exchange exchange, ComponentLocks locks)
-            throws LockNotHeldException {
-        Optional<ExchangeLock> found = find(resources, exchange, locks);
-        if (found.isEmpty()) {
-            boolean copy = all(exchange).stream().anyMatch(lock -> lock.covers(resources));
-            throw new LockNotHeldException(resources, copy);
-        }
-        return found.get();
-    }
-
-    /** Finds a lease that user code has put into the exchange property. */
-    private static Optional<ExchangeLock> passed(Exchange exchange, ComponentLocks locks) {
-        Lease lease = exchange.getProperty(RedlockConstants.LEASE, Lease.class);
-        boolean known = lease == null
-                || locks.isReleased(lease)
-                || all(exchange).stream().map(ExchangeLock::lease).anyMatch(lease::equals);
-        return known ? Optional.empty() : Optional.of(locks.passed(lease));
     }
 
     /** Forgets an ended lock and exposes the previous lease of the exchange, if any. */

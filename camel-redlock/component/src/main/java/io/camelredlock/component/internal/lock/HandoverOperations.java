@@ -28,7 +28,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
 
     /** Ends the lease in this process and puts the hand-over string into the message. */
     StepResult.Pending handOver(LockCall call, Exchange exchange) throws LockNotHeldException {
-        ExchangeLock lock = ExchangeLocks.require(call.resources(), exchange, locks);
+        ExchangeLock lock = locks.require(call.resources(), exchange);
         LockRules.refuseHandover(lock);
         LockRules.refusePart(call.resources(), lock);
         Duration ttl = Objects.requireNonNullElse(call.handoverTtl(), call.ttl(locks.redlock()));

@@ -53,8 +53,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
      * @throws IllegalArgumentException if the exchange cannot acquire it
      */
     public Optional<StepResult.Pending> reenter(LockCall call, Exchange exchange) {
-        Optional<ExchangeLock> existing =
-                ExchangeLocks.find(call.resources(), exchange, locks).filter(lock -> !lock.isLost());
+        Optional<ExchangeLock> existing = locks.find(call.resources(), exchange).filter(lock -> !lock.isLost());
         if (existing.isEmpty()) {
             refuseWaitingForItself(call.resources(), exchange);
             LockRules.refuseScopeOfOneCall(settings, exchange);
@@ -113,7 +112,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
     }
 
     private StepResult.Pending extend(LockCall call, Exchange exchange) throws LockNotHeldException {
-        ExchangeLock lock = ExchangeLocks.require(call.resources(), exchange, locks);
+        ExchangeLock lock = locks.require(call.resources(), exchange);
         Lease lease = lock.lease();
         Duration added = call.extendBy();
         Duration ttl = call.ttl(locks.redlock());
@@ -123,11 +122,11 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
     }
 
     private StepResult.Pending release(LockCall call, Exchange exchange) throws LockNotHeldException {
-        Optional<ExchangeLock> found = ExchangeLocks.find(call.resources(), exchange, locks);
+        Optional<ExchangeLock> found = locks.find(call.resources(), exchange);
         if (found.isEmpty() && !settings.isFailIfNotAcquired()) {
             return done(free -> ResultHeaders.released(free, call.resources(), "NOT_HELD"));
         }
-        ExchangeLock lock = found.isPresent() ? found.get() : ExchangeLocks.require(call.resources(), exchange, locks);
+        ExchangeLock lock = found.isPresent() ? found.get() : locks.require(call.resources(), exchange);
         if (lock.entries().count() <= 1) {
             LockRules.refuseRelease(lock);
             LockRules.refusePart(call.resources(), lock);
@@ -152,7 +151,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
         if (call.resources().size() > 1) {
             throw new IllegalArgumentException("status takes one resource, not " + call.resources());
         }
-        Optional<ExchangeLock> lock = ExchangeLocks.find(call.resources(), exchange, locks);
+        Optional<ExchangeLock> lock = locks.find(call.resources(), exchange);
         return new StepResult.Pending(locks.redlock()
                 .inspectAsync(call.resources().get(0))
                 .thenApplyAsync(

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.RedlockScope;
 import io.camelredlock.core.LeaseRequest;
@@ -42,21 +41,12 @@ public final class LockRules {
         }
     }
 
-    /** Validates the options that only an endpoint has. */
-    static void checkEndpoint(RedlockEndpoint endpoint, Redlock redlock) {
-        check(endpoint, redlock);
-        checkPermits(endpoint, endpoint.getOperation());
-        LeaseRequest request = redlock.request(ResourceNames.of(endpoint.getResource(), endpoint.getSeparator())
-                .toArray(String[]::new));
+    static void checkResource(LockSettings settings, String resource, Redlock redlock) {
+        LeaseRequest request = redlock.request(
+                ResourceNames.of(resource, settings.getSeparator()).toArray(String[]::new));
         redlock.check(request);
-        if (endpoint.getPermits() > 1) {
-            new Permits(redlock, endpoint.getPermits()).check(request);
-        }
-        checkHandoverTtl(endpoint.getHandoverTtl(), redlock);
-        if (endpoint.getOperation() == RedlockOperation.oncePerTick) {
-            checkTick(endpoint);
-        } else if (endpoint.getPeriod() != null) {
-            throw new IllegalArgumentException("period needs operation=oncePerTick, not " + endpoint.getOperation());
+        if (settings.getPermits() > 1) {
+            new Permits(redlock, settings.getPermits()).check(request);
         }
     }
 
@@ -67,15 +57,21 @@ public final class LockRules {
         }
     }
 
-    private static void checkTick(RedlockEndpoint endpoint) {
-        if (endpoint.getPeriod() != null && endpoint.getPeriod() <= 0) {
-            throw new IllegalArgumentException("period must be at least 1 ms, but is " + endpoint.getPeriod() + " ms");
+    static void checkTick(LockSettings settings, RedlockOperation operation, @Nullable Long period) {
+        if (operation != RedlockOperation.oncePerTick) {
+            if (period != null) {
+                throw new IllegalArgumentException("period needs operation=oncePerTick, not " + operation);
+            }
+            return;
         }
-        if (isSplit(endpoint)) {
+        if (period != null && period <= 0) {
+            throw new IllegalArgumentException("period must be at least 1 ms, but is " + period + " ms");
+        }
+        if (isSplit(settings)) {
             throw new IllegalArgumentException(
                     "operation=oncePerTick cannot be combined with separator: a schedule has one name");
         }
-        if (endpoint.getScope() == RedlockScope.manual) {
+        if (settings.getScope() == RedlockScope.manual) {
             throw new IllegalArgumentException(
                     "operation=oncePerTick cannot be combined with scope=manual: a tick ends with its exchange");
         }
@@ -115,7 +111,7 @@ public final class LockRules {
         }
     }
 
-    private static void checkHandoverTtl(@Nullable Long millis, Redlock redlock) {
+    static void checkHandoverTtl(@Nullable Long millis, Redlock redlock) {
         if (millis == null) {
             return;
         }

@@ -57,8 +57,7 @@ public final class LockedBlock extends DelegateAsyncProcessor {
      * Runs the steps if the exchange holds the lock. {@code sync} is true on the thread that called {@link #process}.
      */
     private boolean enter(List<String> names, Exchange exchange, AsyncCallback callback, boolean sync) {
-        Optional<ExchangeLock> lock =
-                exchange.getException() == null ? ExchangeLocks.find(names, exchange, locks) : Optional.empty();
+        Optional<ExchangeLock> lock = exchange.getException() == null ? locks.find(names, exchange) : Optional.empty();
         if (lock.isEmpty()) {
             callback.done(sync);
             return sync;

@@ -3,27 +3,36 @@ package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.core.Redlock;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.DefaultAsyncProducer;
 
 /** Runs the steps of one endpoint. Blocks the route's thread only for synchronous or transacted exchanges. */
-public class RedlockProducer extends DefaultAsyncProducer {
+public final class RedlockProducer extends DefaultAsyncProducer {
 
     private final RedlockEndpoint endpoint;
     private final ComponentLocks locks;
+    private final EndpointStep step;
 
-    public RedlockProducer(RedlockEndpoint endpoint, ComponentLocks locks) {
+    public RedlockProducer(RedlockEndpoint endpoint, ComponentLocks locks, EndpointStep step) {
         super(endpoint);
         this.endpoint = endpoint;
         this.locks = locks;
+        this.step = step;
     }
 
     /** Rejects options with which every exchange would fail. */
     @Override
     protected void doStart() throws Exception {
         super.doStart();
-        LockRules.checkEndpoint(endpoint, locks.redlock());
+        Redlock redlock = locks.redlock();
+        LockRules.check(endpoint, redlock);
+        LockRules.checkPermits(endpoint, endpoint.getOperation());
+        LockRules.checkResource(endpoint, endpoint.getResource(), redlock);
+        LockRules.checkHandoverTtl(endpoint.getHandoverTtl(), redlock);
+        LockRules.checkTick(endpoint, endpoint.getOperation(), endpoint.getPeriod());
+        step.start(endpoint.getCamelContext(), endpoint.getResource());
     }
 
     @Override
@@ -32,17 +41,11 @@ public class RedlockProducer extends DefaultAsyncProducer {
         try {
             LockCall call = OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint);
             LockOperations operations = new LockOperations(locks, endpoint, locks.resultThreads(synchronous));
-            return AsyncStep.resume(begin(operations, call, exchange), exchange, synchronous, callback);
+            return AsyncStep.resume(step.begin(operations, call, exchange), exchange, synchronous, callback);
         } catch (LockNotHeldException | RuntimeException refused) {
             exchange.setException(refused);
             callback.done(true);
             return true;
         }
-    }
-
-    /** Starts the operation. */
-    protected StepResult.Pending begin(LockOperations operations, LockCall call, Exchange exchange)
-            throws LockNotHeldException {
-        return operations.begin(call, exchange);
     }
 }

@@ -33,14 +33,17 @@ final class Tick {
 
     private final LeaseRequest request;
     private final long time;
+    private final long fired;
     private final Marks marks;
     private final Counters counters;
     private final CompletableFuture<Optional<Lease>> turn = new CompletableFuture<>();
 
-    Tick(CamelEngine engine, LeaseRequest request, long time, @Nullable Long period) {
+    /** {@code fired} is the time on this member's clock at which the scheduler created the exchange. */
+    Tick(CamelEngine engine, LeaseRequest request, long time, long fired, @Nullable Long period) {
         engine.redlock().check(request);
         this.request = request;
         this.time = time;
+        this.fired = fired;
         // The mark must outlast its slot, and the clock of a late member.
         this.marks = engine.redlock().marks(MARKS, RETENTION.plusMillis(period == null ? 0 : period));
         this.counters = engine.counters();
@@ -74,7 +77,7 @@ final class Tick {
 
     /** Ends a tick that had been passed when it arrived. */
     void skip(long latest) {
-        if (latest > time && latest > System.currentTimeMillis()) {
+        if (latest > time && latest > fired) {
             LOG.warn(
                     "Skipping {}: the tick at {} has finished already. The clock of this member is late, or that of"
                             + " another member is early",

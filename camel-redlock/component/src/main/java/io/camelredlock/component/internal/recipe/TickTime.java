@@ -16,9 +16,9 @@ final class TickTime {
 
     private TickTime() {}
 
-    static long of(Message message, String name, @Nullable Long period, long now) {
+    static long of(Message message, String name, @Nullable Long period, long fired) {
         if (period != null) {
-            return (now + Math.min(EARLY_MILLIS, period / 10)) / period * period;
+            return (fired + Math.min(EARLY_MILLIS, period / 10)) / period * period;
         }
         Object header = message.getHeader(HEADER);
         Long time = header instanceof Instant instant

@@ -3,15 +3,15 @@ package io.camelredlock.component.internal.recipe;
 
 import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.lock.ComponentLocks;
+import io.camelredlock.component.internal.lock.EndpointStep;
 import io.camelredlock.component.internal.lock.LockCall;
 import io.camelredlock.component.internal.lock.LockOperations;
 import io.camelredlock.component.internal.lock.LockPurpose;
 import io.camelredlock.component.internal.lock.LockRules;
-import io.camelredlock.component.internal.lock.RedlockProducer;
+import io.camelredlock.component.internal.lock.LockSettings;
 import io.camelredlock.component.internal.lock.ResultHeaders;
 import io.camelredlock.component.internal.lock.StepResult;
 import io.camelredlock.core.Lease;
@@ -30,30 +30,30 @@ import org.apache.camel.StatefulService;
 import org.jspecify.annotations.Nullable;
 
 /** The step {@code oncePerTick}: the exchange continues on the member that runs the tick, and ends on the others. */
-public final class TickProducer extends RedlockProducer {
+public final class TickStep implements EndpointStep {
 
     private static final Duration STOP_CHECK = Duration.ofMillis(500);
 
-    private final RedlockEndpoint endpoint;
+    private final LockSettings settings;
+    private final @Nullable Long period;
     private final ComponentLocks locks;
     private final WaitingTicks ticks;
 
-    public TickProducer(RedlockEndpoint endpoint, ComponentLocks locks, WaitingTicks ticks) {
-        super(endpoint, locks);
-        this.endpoint = endpoint;
+    public TickStep(LockSettings settings, @Nullable Long period, ComponentLocks locks, WaitingTicks ticks) {
+        this.settings = settings;
+        this.period = period;
         this.locks = locks;
         this.ticks = ticks;
     }
 
     @Override
-    protected void doStart() throws Exception {
-        super.doStart();
-        QuartzThreads.addTo(endpoint.getCamelContext());
-        Tick.prepareCounters(locks.engine(), endpoint.getResource());
+    public void start(CamelContext context, String resource) {
+        QuartzThreads.addTo(context);
+        Tick.prepareCounters(locks.engine(), resource);
     }
 
     @Override
-    protected StepResult.Pending begin(LockOperations operations, LockCall call, Exchange exchange) {
+    public StepResult.Pending begin(LockOperations operations, LockCall call, Exchange exchange) {
         if (call.operation() != RedlockOperation.oncePerTick) {
             throw LockRules.tickByHeader();
         }
@@ -67,31 +67,36 @@ public final class TickProducer extends RedlockProducer {
         CamelEngine engine = locks.engine();
         String name = call.resources().get(0);
         Tick.prepareCounters(engine, name);
-        long time = TickTime.of(exchange.getMessage(), name, endpoint.getPeriod(), System.currentTimeMillis());
-        Tick tick = new Tick(engine, call.request(engine.redlock(), endpoint), time, endpoint.getPeriod());
+        long fired = exchange.getClock().getCreated();
+        long time = TickTime.of(exchange.getMessage(), name, period, fired);
+        Tick tick = new Tick(engine, call.request(engine.redlock(), settings), time, fired, period);
         BooleanSupplier stopping = stopping(exchange);
         QuartzThreads.release(exchange);
         ticks.offer(tick);
         dropAtStop(tick, engine, stopping);
         CompletableFuture<Optional<Lease>> turn = tick.turn();
         return new StepResult.Pending(
-                turn.handleAsync((lease, failure) -> resumed -> resume(resumed, tick, lease, failure), threads), () -> {
+                turn.handleAsync(
+                        (lease, failure) ->
+                                resumed -> resume(resumed, tick, failure == null ? lease : Optional.empty(), failure),
+                        threads),
+                () -> {
                     ticks.withdraw(tick, "its thread was interrupted");
                     LockOperations.giveUp(turn);
                 });
     }
 
-    private void resume(Exchange exchange, Tick tick, @Nullable Optional<Lease> lease, @Nullable Throwable failure)
+    private void resume(Exchange exchange, Tick tick, Optional<Lease> lease, @Nullable Throwable failure)
             throws Exception {
         List<String> name = List.of(tick.name());
         exchange.getMessage().setHeader(RedlockConstants.TICK, tick.time());
-        if (lease != null && lease.isPresent()) {
+        if (lease.isPresent()) {
             LockPurpose.Ending ending = (done, cutShort) -> complete(tick, done, cutShort);
-            locks.hold(exchange, lease.get(), new LockPurpose(LockPurpose.Kind.TICK, name, ending), endpoint);
+            locks.hold(exchange, lease.get(), new LockPurpose(LockPurpose.Kind.TICK, name, ending), settings);
             return;
         }
         ResultHeaders.notAcquired(exchange, name);
-        if (failure == null || (failure instanceof LockNotAcquiredException && !endpoint.isFailIfNotAcquired())) {
+        if (failure == null || (failure instanceof LockNotAcquiredException && !settings.isFailIfNotAcquired())) {
             exchange.setRouteStop(true);
         } else {
             throw failure instanceof Exception known ? known : new IllegalStateException(failure);

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.LockNotHeldException;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
+
+/** What a producer does with an exchange: an operation on a lock, or a recipe that builds on those. */
+@FunctionalInterface
+public interface EndpointStep {
+
+    EndpointStep LOCK = LockOperations::begin;
+
+    /** Runs when the producer starts, after the options have been checked. */
+    default void start(CamelContext context, String resource) {}
+
+    StepResult.Pending begin(LockOperations operations, LockCall call, Exchange exchange) throws LockNotHeldException;
+}
