@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
-import io.camelredlock.core.internal.acquire.Acquisitions;
+import io.camelredlock.core.internal.acquire.AcquireCalls;
 import io.camelredlock.core.internal.acquire.ForceReleaseRound;
 import io.camelredlock.core.internal.acquire.InspectRound;
 import io.camelredlock.core.internal.acquire.LockRegistry;
@@ -46,7 +46,7 @@ public final class Redlock implements AutoCloseable {
     private final NodeGroup group;
     private final Leases leases;
     private final LockRegistry registry;
-    private final Acquisitions acquisitions;
+    private final AcquireCalls acquisitions;
     private final Membership membership;
     private final ThreadHolds threadHolds;
     private final Retries retries;
@@ -67,7 +67,7 @@ public final class Redlock implements AutoCloseable {
         group = new NodeGroup(nodes, options(), trust, timers, environment);
         leases = new Leases(group, callbacks);
         registry = new LockRegistry(group, leases);
-        acquisitions = new Acquisitions(registry, callbacks, options.nodeTimeout());
+        acquisitions = new AcquireCalls(registry, callbacks, options.nodeTimeout());
         threadHolds = new ThreadHolds(timers, options.extendPeriod());
         membership = new Membership(group, callbacks, registry.notifications());
         retries = new Retries(timers, options);

@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Hands the result of an acquisition to its caller, and ends the acquisition if the caller leaves. Thread-safe. */
-public record Acquisitions(LockRegistry registry, UserCallbacks callbacks, Duration nodeTimeout) {
+public record AcquireCalls(LockRegistry registry, UserCallbacks callbacks, Duration nodeTimeout) {
 
     /** For a request that does not wait. */
     public Optional<Lease> uninterruptibly(LeaseRequest request) {
