@@ -4,6 +4,7 @@ package io.camelredlock.component;
 import static io.camelredlock.component.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.LONG;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.core.Lease;
@@ -96,12 +97,15 @@ final class ManagedLocksIT {
 
         Map<String, Object> holder = locks.holder(ODD_NAME);
         assertThat(holder).containsEntry("member", engine.options().memberId()).containsKey("since");
-        assertThat((long) holder.get("fencingToken")).isPositive();
+        assertThat(holder.get("fencingToken")).asInstanceOf(LONG).isPositive();
         assertThat(locks.getLocks().get(0))
                 .containsEntry("name", ODD_NAME)
                 .containsEntry("grant", holder.get("grant"))
                 .containsEntry("fencingToken", holder.get("fencingToken"));
-        await().atMost(SOON).until(() -> (long) locks.getLocks().get(0).get("ageMillis") > 0);
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(locks.getLocks().get(0).get("ageMillis"))
+                        .asInstanceOf(LONG)
+                        .isPositive());
         assertThat(exchanges).noneMatch(CompletableFuture::isDone);
     }
 
@@ -146,9 +150,9 @@ final class ManagedLocksIT {
 
     @Test
     void freesWorkThatRunsOnce() throws Exception {
-        engine.acquire(engine.marks("files", Duration.ofHours(1)).request("a.csv"))
-                .orElseThrow();
-        String name = (String) locks.getLocks().get(0).get("name");
+        assertThat(engine.acquire(engine.marks("files", Duration.ofHours(1)).request("a.csv")))
+                .isPresent();
+        String name = String.valueOf(locks.getLocks().get(0).get("name"));
 
         locks.free(name, grantOf(name));
 
@@ -192,7 +196,7 @@ final class ManagedLocksIT {
     }
 
     private String grantOf(String lock) {
-        return (String) locks.holder(lock).get("grant");
+        return String.valueOf(locks.holder(lock).get("grant"));
     }
 
     private DevConsole console() {

@@ -103,7 +103,8 @@ final class ActuatorEndpointIT {
 
         assertThat(a.post("/disable", reports).status()).isEqualTo(200);
         await().atMost(SOON)
-                .until(() -> b.service().get("member").equals(a.namespace().get("leader")));
+                .until(() ->
+                        b.service().getString("member").equals(a.namespace().get("leader")));
         assertThat(a.namespace()).containsEntry("role", "disabled");
         await().atMost(SOON).until(() -> a.namespace().getLong("leaderAgeMillis") > 0);
         assertThat(a.namespace().getLong("leaderAgeMillis"))
