@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.recipes.Once;
+import io.camelredlock.testkit.Direction;
+import io.camelredlock.testkit.NodeLinks;
+import io.camelredlock.testkit.RedisNodes;
+import io.camelredlock.testkit.RedisNodesExtension;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Two engines with default options do work once on one Redis. */
+final class OnceIT {
+
+    @RegisterExtension
+    static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
+
+    private NodeLinks linksOfB;
+    private Redlock engineA;
+    private Redlock engineB;
+    private Once a;
+    private Once b;
+
+    @BeforeEach
+    void connect(RedisNodes nodes) {
+        linksOfB = nodes.links();
+        engineA = connect(nodes.addresses());
+        engineB = connect(linksOfB.addresses());
+        a = new Once(engineA, "orders");
+        b = new Once(engineB, "orders");
+    }
+
+    private static Redlock connect(String nodes) {
+        Redlock engine = JedisRedlock.connect(
+                JedisOptions.builder().nodes(nodes).build(), RedlockOptions.builder().build());
+        await().pollInterval(Duration.ofMillis(10)).until(engine::hasQuorum);
+        return engine;
+    }
+
+    @AfterEach
+    void close() {
+        engineA.close();
+        engineB.close();
+    }
+
+    @Test
+    void runsAKeyOnceUntilItIsForgotten() throws Exception {
+        String key = "long ".repeat(1_000);
+
+        assertThat(a.run(key, (lease, signal) -> "a")).contains("a");
+        assertThat(b.run(key, (lease, signal) -> "b")).isEmpty();
+        assertThat(new Once(engineB, "bills").isDone(key)).isFalse();
+
+        assertThat(b.forget(key)).isTrue();
+        assertThat(b.run(key, (lease, signal) -> "b")).contains("b");
+        a.clear();
+        assertThat(a.run(key, (lease, signal) -> "a")).contains("a");
+    }
+
+    @Test
+    void workThatThrowsLeavesTheKeyFree() throws Exception {
+        assertThatThrownBy(() -> a.run("7", (lease, signal) -> {
+                    throw new IOException();
+                }))
+                .isInstanceOf(IOException.class);
+
+        assertThat(b.tryBegin("7")).isPresent();
+    }
+
+    @Test
+    void workThatReturnsAfterALossIsNotMarked() {
+        assertThatThrownBy(() -> a.run("7", (lease, signal) -> {
+                    lease.abandon();
+                    return "stopped early";
+                }))
+                .isInstanceOf(LeaseLostException.class);
+
+        assertThat(b.isDone("7")).isFalse();
+    }
+
+    @Test
+    void aKeyInProgressIsNeitherFreeNorDone() throws Exception {
+        try (Once.Claim claim = a.begin("7").orElseThrow()) {
+            assertThat(b.tryBegin("7")).isEmpty();
+            assertThat(b.isDone("7")).isFalse();
+            assertThatThrownBy(() -> b.timeout(Duration.ofMillis(100)).begin("7"))
+                    .isInstanceOf(TimeoutException.class);
+            FutureTask<Optional<Once.Claim>> waiting = new FutureTask<>(() -> b.begin("7"));
+            new Thread(waiting).start();
+            await().until(() -> engineB.waiters() == 1);
+
+            assertThat(claim.finish()).isTrue();
+
+            assertThat(waiting.get()).isEmpty();
+        }
+        await().until(() -> REDIS.nodes().get(0).keys("redlock-once:*").isEmpty());
+    }
+
+    @Test
+    void aPollReadsAgainUnderItsLease() throws Exception {
+        try (Redlock slow = JedisRedlock.connect(
+                JedisOptions.builder().nodes(linksOfB.addresses()).build(),
+                RedlockOptions.builder().nodeTimeout(Duration.ofMillis(2_500)).build())) {
+            engineB.close();
+            Once polling = new Once(slow, "orders");
+            Once.Claim claim = a.begin("7").orElseThrow();
+            await().ignoreExceptions().until(() -> !polling.isDone("7"));
+            long answered = linksOfB.to(0).replyBytes();
+            linksOfB.to(0).delay(Direction.REPLIES, Duration.ofMillis(700));
+            FutureTask<Optional<Once.Claim>> poll = new FutureTask<>(() -> polling.tryBegin("7"));
+            new Thread(poll).start();
+            await().pollInterval(Duration.ofMillis(5)).until(() -> linksOfB.to(0).replyBytes() > answered);
+
+            claim.finish();
+            linksOfB.delay(Duration.ZERO);
+
+            assertThat(poll.get()).isEmpty();
+        }
+    }
+
+    @Test
+    void refusesInvalidOptionsByName() {
+        assertThatIllegalArgumentException().isThrownBy(() -> new Once(engineA, "a:b")).withMessageContaining("name");
+        assertThatIllegalArgumentException().isThrownBy(() -> a.retention(Duration.ZERO)).withMessageContaining("retention");
+        assertThatIllegalArgumentException().isThrownBy(() -> a.maxHold(Duration.ZERO)).withMessageContaining("maxHold");
+        assertThatIllegalArgumentException().isThrownBy(() -> a.timeout(Duration.ofMillis(-1))).withMessageContaining("timeout");
+    }
+}
