@@ -37,6 +37,7 @@ final class FolderCrashIT {
     private static final int KILLS = LONG ? 5 : 1;
     private static final int FILES_PER_KILL = LONG ? 400 : 20;
     private static final Duration LIMIT = Duration.ofMinutes(LONG ? 15 : 2);
+    private static final String POLLING = "&greedy=true&delay=" + (LONG ? 15_000 : 500);
     private static final Set<FolderSetup> SETUPS = EnumSet.range(FolderSetup.FILE_MOVE, FolderSetup.FTP_MOVE);
 
     private final List<Member> members = new ArrayList<>();
@@ -70,7 +71,6 @@ final class FolderCrashIT {
                 killInsideTheWork(kill * FILES_PER_KILL);
                 await().atMost(LIMIT).until(() -> finished.containsAll(delivered) && areMovedFoldersEmpty());
             }
-            // A member that polls a finished file takes no lease.
             await().atMost(RedlockOptions.builder().build().ttl())
                     .untilAsserted(() -> assertThat(OnceMember.leasesOn(nodes)).isEmpty());
             killMembers();
@@ -125,7 +125,7 @@ final class FolderCrashIT {
 
         Member(RedisNodes nodes, FolderServers servers) {
             Stream<String> folders = SETUPS.stream()
-                    .map(setup -> servers.uri(setup.scheme, setup.name(), setup.options + "&greedy=true&delay=2000"));
+                    .map(setup -> servers.uri(setup.scheme, setup.name(), setup.options + POLLING));
             jvm = JvmProcess.of(FolderJvm.class)
                     .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m")
                     .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=error")
