@@ -123,6 +123,11 @@
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
+      <artifactId>camel-sql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
       <artifactId>camel-cron</artifactId>
       <scope>test</scope>
     </dependency>
@@ -289,6 +294,12 @@
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-testcontainers</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-actuator</artifactId>
           <version>${spring-boot.version}</version>
           <scope>test</scope>
@@ -341,6 +352,8 @@
         <spring-boot.version>4.1.3</spring-boot.version>
         <jedis.version>7.4.1</jedis.version>
         <micrometer.version>1.17.3</micrometer.version>
+        <!-- The test extensions of Spring 7 need JUnit 6. -->
+        <junit.version>6.0.3</junit.version>
         <compatibility.skip>false</compatibility.skip>
         <it.test>*IT,*Test</it.test>
       </properties>
@@ -383,6 +396,12 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-test</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-testcontainers</artifactId>
           <version>${spring-boot.version}</version>
           <scope>test</scope>
         </dependency>

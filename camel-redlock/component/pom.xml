@@ -38,6 +38,12 @@
       <artifactId>camel-core-processor</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Part of every Camel. Partitions read the route templates from it. -->
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-core-model</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Loaded only for a master: route, to read its namespace. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
@@ -90,6 +96,21 @@
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-quartz</artifactId>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.crac</groupId>
+      <artifactId>crac</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-sql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
