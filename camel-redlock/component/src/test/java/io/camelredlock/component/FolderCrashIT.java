@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -69,7 +71,10 @@ final class FolderCrashIT {
                     members.add(new Member(nodes, servers));
                 }
                 killInsideTheWork(kill * FILES_PER_KILL);
-                await().atMost(LIMIT).until(() -> finished.containsAll(delivered) && areMovedFoldersEmpty());
+                await().atMost(LIMIT)
+                        .pollInterval(Duration.ofMillis(500))
+                        .untilAsserted(() -> assertThat(unfinishedPerFolder()).isEmpty());
+                await().atMost(LIMIT).until(this::areMovedFoldersEmpty);
             }
             await().atMost(RedlockOptions.builder().build().ttl())
                     .untilAsserted(() -> assertThat(OnceMember.leasesOn(nodes)).isEmpty());
@@ -96,6 +101,12 @@ final class FolderCrashIT {
         members.remove(victim);
         members.forEach(member -> member.jvm.send("go"));
         await().atMost(LIMIT).until(() -> members.stream().noneMatch(member -> member.holding));
+    }
+
+    private Map<String, Long> unfinishedPerFolder() {
+        return delivered.stream()
+                .filter(file -> !finished.contains(file))
+                .collect(groupingBy(file -> file.substring(0, file.indexOf('-')), counting()));
     }
 
     private boolean areMovedFoldersEmpty() throws IOException {

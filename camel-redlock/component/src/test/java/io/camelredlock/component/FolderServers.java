@@ -14,6 +14,7 @@ import org.apache.ftpserver.listener.ListenerFactory;
 import org.apache.ftpserver.usermanager.impl.BaseUser;
 import org.apache.ftpserver.usermanager.impl.WritePermission;
 import org.apache.sshd.common.file.virtualfs.VirtualFileSystemFactory;
+import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.keyprovider.SimpleGeneratorHostKeyProvider;
 import org.apache.sshd.server.session.ServerSession;
@@ -58,6 +59,7 @@ final class FolderServers implements AutoCloseable {
                 }
             }
         });
+        CoreModuleProperties.TCP_NODELAY.set(sftp, true);
         sftp.setHost(HOST);
         sftp.setKeyPairProvider(new SimpleGeneratorHostKeyProvider());
         sftp.setPasswordAuthenticator((user, password, session) -> USER.equals(user) && PASSWORD.equals(password));
@@ -87,8 +89,8 @@ final class FolderServers implements AutoCloseable {
                 switch (scheme) {
                     case "sftp" ->
                         remote(scheme, sftp.getPort(), folder)
-                                + "useUserKnownHostsFile=false&preferredAuthentications=password&";
-                    case "ftp" -> remote(scheme, ftpListener.getPort(), folder) + "passiveMode=true&";
+                                + "useUserKnownHostsFile=false&preferredAuthentications=password&stepwise=false&";
+                    case "ftp" -> remote(scheme, ftpListener.getPort(), folder) + "passiveMode=true&stepwise=false&";
                     default -> "file:" + root.resolve(folder) + "?";
                 };
         return start + options;

@@ -134,6 +134,20 @@ final class OnceIT {
     }
 
     @Test
+    void aLeaseThatEndsBeforeTheWorkStartsIsAcquiredAgain() throws Exception {
+        linksOfB.to(0).delay(Direction.REPLIES, Duration.ofMillis(250));
+        FutureTask<Optional<Once.Claim>> beginning = new FutureTask<>(() -> b.begin("7"));
+        new Thread(beginning).start();
+        await().pollInterval(Duration.ofMillis(1)).until(() -> engineB.leases() == 1);
+
+        engineB.beforeCheckpoint();
+        engineB.afterRestore();
+        linksOfB.delay(Duration.ZERO);
+
+        assertThat(beginning.get().orElseThrow().lease().isValid()).isTrue();
+    }
+
+    @Test
     void refusesInvalidOptionsByName() {
         assertThatIllegalArgumentException().isThrownBy(() -> new Once(engineA, "a:b")).withMessageContaining("name");
         assertThatIllegalArgumentException().isThrownBy(() -> a.retention(Duration.ZERO)).withMessageContaining("retention");

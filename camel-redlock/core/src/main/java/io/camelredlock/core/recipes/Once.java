@@ -5,6 +5,7 @@ import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Loss;
 import io.camelredlock.core.Marks;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class Once {
 
     private static final Logger LOG = LoggerFactory.getLogger(Once.class);
+    private static final int MAX_GRANTS = 3;
 
     private final Redlock redlock;
     private final String name;
@@ -108,6 +110,7 @@ public final class Once {
      * Waits until the key is done or free, and takes it if it is free.
      *
      * @return the claim, which the caller must finish or close, or empty if the key is done
+     * @throws LeaseLostException if three leases in a row ended before the work could start; each had the whole timeout
      * @throws TimeoutException if the key is still in progress after the timeout
      * @throws QuorumUnreachableException if too few nodes answered
      * @throws TakeoverPendingException if a previous worker may stay active beyond the timeout
@@ -115,10 +118,21 @@ public final class Once {
     public Optional<Claim> begin(String key) throws InterruptedException, TimeoutException {
         Duration wait = timeout == null ? maxHold : timeout;
         LeaseRequest request = request(key, wait);
-        Lease lease = redlock.acquire(request)
-                .orElseThrow(() -> new TimeoutException(request.resources().get(0) + " is still in progress after "
-                        + request.timeout().toMillis() + " ms. Try again later, or raise timeout"));
-        return unlessDone(key, lease, Collections.min(List.of(wait, request.ttl())));
+        for (int grant = 1; ; grant++) {
+            Lease lease = redlock.acquire(request)
+                    .orElseThrow(() -> new TimeoutException(request.resources().get(0) + " is still in progress after "
+                            + request.timeout().toMillis() + " ms. Try again later, or raise timeout"));
+            Optional<Claim> claim = unlessDone(key, lease, Collections.min(List.of(wait, request.ttl())));
+            if (claim.isEmpty() || lease.isValid()) {
+                return claim;
+            }
+            // A pause has outlasted the lease. No work has started, so the caller need not know.
+            Loss loss = lease.loss().orElseThrow();
+            lease.releaseAsync();
+            if (grant == MAX_GRANTS) {
+                throw new LeaseLostException(lease.resources(), loss);
+            }
+        }
     }
 
     /**
@@ -129,9 +143,9 @@ public final class Once {
      * @throws TakeoverPendingException if a previous worker may still be active
      */
     public Optional<Claim> tryBegin(String key) throws InterruptedException {
-        return isDone(key)
-                ? Optional.empty()
-                : redlock.acquire(request(key, Duration.ZERO)).flatMap(lease -> unlessDone(key, lease, Duration.ZERO));
+        Optional<Lease> lease = isDone(key) ? Optional.empty() : redlock.acquire(request(key, Duration.ZERO));
+        return lease.flatMap(held -> unlessDone(key, held, Duration.ZERO))
+                .filter(claim -> claim.lease().isValid());
     }
 
     private LeaseRequest request(String key, Duration wait) {
@@ -147,7 +161,6 @@ public final class Once {
         Optional<Claim> claim = Optional.empty();
         try {
             if (marks.timeout(wait).read(key).isEmpty()) {
-                AbortSignal.of(lease).throwIfAborted();
                 claim = Optional.of(new Claim(key, lease));
             }
             return claim;
