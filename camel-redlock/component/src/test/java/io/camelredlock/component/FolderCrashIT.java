@@ -111,7 +111,8 @@ final class FolderCrashIT {
 
     private boolean areMovedFoldersEmpty() throws IOException {
         for (FolderSetup setup : SETUPS) {
-            if (setup.moves() && !FolderSetup.filesIn(root.resolve(setup.name())).isEmpty()) {
+            if (setup.moves()
+                    && !FolderSetup.filesIn(root.resolve(setup.name())).isEmpty()) {
                 return false;
             }
         }
@@ -135,14 +136,14 @@ final class FolderCrashIT {
         volatile boolean holding;
 
         Member(RedisNodes nodes, FolderServers servers) {
-            Stream<String> folders = SETUPS.stream()
-                    .map(setup -> servers.uri(setup.scheme, setup.name(), setup.options + POLLING));
+            Stream<String> folders =
+                    SETUPS.stream().map(setup -> servers.uri(setup.scheme, setup.name(), setup.options + POLLING));
             jvm = JvmProcess.of(FolderJvm.class)
                     .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m")
                     .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=error")
                     .jvmOptions("-Dorg.slf4j.simpleLogger.log.io.camelredlock=warn")
-                    .arguments(Stream.concat(Stream.of(nodes.addresses()), folders)
-                            .toArray(String[]::new))
+                    .arguments(
+                            Stream.concat(Stream.of(nodes.addresses()), folders).toArray(String[]::new))
                     .onLine(line -> record(line.split(" ", -1)))
                     .start();
         }

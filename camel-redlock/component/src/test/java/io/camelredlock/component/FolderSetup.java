@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 
 /** The consumer options that the manual recommends for each kind of folder. */
 enum FolderSetup {
-    FILE_MOVE("file", "readLock=idempotent&idempotentRepository=#once&idempotentKey=${file:name}-${file:size}-${file:modified}"),
+    FILE_MOVE(
+            "file",
+            "readLock=idempotent&idempotentRepository=#once&idempotentKey=${file:name}-${file:size}-${file:modified}"),
     FILE_NOOP("file", FILE_MOVE.options + "&noop=true&idempotent=false"),
     SFTP_MOVE("sftp", "move=.done&inProgressRepository=#once&maxMessagesPerPoll=5"),
     SFTP_NOOP("sftp", "noop=true&idempotent=true&idempotentRepository=#once&maxMessagesPerPoll=5"),

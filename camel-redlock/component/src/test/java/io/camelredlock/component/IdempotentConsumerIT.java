@@ -23,7 +23,8 @@ final class IdempotentConsumerIT extends TwoOnceMembers {
 
     @Test
     void membersThatRaceForTheSameKeysRunEachOnce() throws Exception {
-        startBoth(r -> once(r).process(exchange -> journal.write(exchange.getMessage().getBody(String.class))));
+        startBoth(r ->
+                once(r).process(exchange -> journal.write(exchange.getMessage().getBody(String.class))));
         List<String> keys = IntStream.range(0, 100).mapToObj(String::valueOf).toList();
 
         for (String key : keys) {
@@ -93,7 +94,8 @@ final class IdempotentConsumerIT extends TwoOnceMembers {
         soon().until(() -> journal.has("a begins"));
         Exchange other = a.context.getEndpoint("direct:in").createExchange();
 
-        assertThat(List.of(a.once.confirm("7"), a.once.remove("7"), a.once.confirm(other, "7"), a.once.remove(other, "7")))
+        assertThat(List.of(
+                        a.once.confirm("7"), a.once.remove("7"), a.once.confirm(other, "7"), a.once.remove(other, "7")))
                 .containsOnly(false);
 
         assertThat(a.once.contains(other, "7")).as("done").isFalse();
@@ -104,7 +106,8 @@ final class IdempotentConsumerIT extends TwoOnceMembers {
 
     @Test
     void aFailureCountsAsDoneWithoutRemoveOnFailure() throws Exception {
-        a.start(r -> once(r).removeOnFailure(false).process(journal.step("work")).throwException(new IOException()));
+        a.start(r ->
+                once(r).removeOnFailure(false).process(journal.step("work")).throwException(new IOException()));
 
         assertThat(a.send("7").getException()).isInstanceOf(IOException.class);
         assertThat(a.send("7").getException()).isNull();
@@ -192,7 +195,8 @@ final class IdempotentConsumerIT extends TwoOnceMembers {
     @Test
     void aKeyIsNoReentryIntoTheLockOfTheSameName() throws Exception {
         a.start(r -> once(r).to("redlock:orders:7")
-                .process(exchange -> journal.write("leases " + a.component().redlock().leases())));
+                .process(exchange ->
+                        journal.write("leases " + a.component().redlock().leases())));
 
         assertThat(a.send("7").getException()).isNull();
 
@@ -203,7 +207,10 @@ final class IdempotentConsumerIT extends TwoOnceMembers {
     void stoppingOneRouteLeavesTheKeysOfTheOthers() throws Exception {
         a.start(r -> {
             once(r).process(journal.workUntil(workMayEnd, "a"));
-            r.from("direct:other").routeId("other").idempotentConsumer(r.body(), a.once).stop();
+            r.from("direct:other")
+                    .routeId("other")
+                    .idempotentConsumer(r.body(), a.once)
+                    .stop();
         });
         CompletableFuture<Exchange> working = a.sendAsync("7");
         soon().until(() -> journal.has("a begins"));

@@ -48,7 +48,8 @@ final class OnceExamplesIT {
         main.addInitialProperty("camel.component.redlock.nodes", nodes.addresses());
         main.addInitialProperty("inbox", inbox.toString());
         main.addInitialProperty("orders", "direct:orders");
-        main.bind("work", (Processor) exchange -> journal.write(exchange.getMessage().getBody(String.class)));
+        main.bind("work", (Processor)
+                exchange -> journal.write(exchange.getMessage().getBody(String.class)));
     }
 
     @AfterEach

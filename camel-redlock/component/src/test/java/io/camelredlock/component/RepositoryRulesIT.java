@@ -120,7 +120,13 @@ final class RepositoryRulesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({",1,1,0,name is not set", "a:b,1,1,0,no colon", "a,0,1,0,retention", "a,1,0,0,maxHold", "a,1,1,-1,timeout"})
+    @CsvSource({
+        ",1,1,0,name is not set",
+        "a:b,1,1,0,no colon",
+        "a,0,1,0,retention",
+        "a,1,0,0,maxHold",
+        "a,1,1,-1,timeout"
+    })
     void refusesAnInvalidOptionByName(String name, long retention, long maxHold, long timeout, String reason) {
         member.once.setName(name);
         member.once.setRetention(retention);

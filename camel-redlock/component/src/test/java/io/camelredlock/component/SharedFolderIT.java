@@ -34,7 +34,8 @@ final class SharedFolderIT extends TwoOnceMembers {
     private static FolderServers servers;
 
     private final Path folder = root.resolve(UUID.randomUUID().toString());
-    private final Processor work = exchange -> journal.write(exchange.getMessage().getBody(String.class));
+    private final Processor work =
+            exchange -> journal.write(exchange.getMessage().getBody(String.class));
 
     @BeforeAll
     static void startServers() throws Exception {
@@ -51,7 +52,8 @@ final class SharedFolderIT extends TwoOnceMembers {
     void eachFileIsProcessedOnceAndAFailedOneAgain(FolderSetup setup) throws Exception {
         List<String> files = FolderSetup.deliver(folder, 0, 12);
 
-        startBoth(r -> r.from(uri(setup, "")).routeId("files").process(this::failFirst).process(work));
+        startBoth(r ->
+                r.from(uri(setup, "")).routeId("files").process(this::failFirst).process(work));
 
         awaitFinished(files);
         assertThat(journal.count("failed")).isOne();
@@ -166,11 +168,14 @@ final class SharedFolderIT extends TwoOnceMembers {
         awaitPolls(a);
         awaitPolls(b);
         awaitNoLeases();
-        assertThat(journal.entries()).filteredOn(entry -> !entry.equals("failed")).containsExactlyInAnyOrderElementsOf(files);
+        assertThat(journal.entries())
+                .filteredOn(entry -> !entry.equals("failed"))
+                .containsExactlyInAnyOrderElementsOf(files);
     }
 
     private static void awaitPolls(OnceMember member) {
-        ScheduledPollConsumer consumer = (ScheduledPollConsumer) member.context.getRoute("files").getConsumer();
+        ScheduledPollConsumer consumer =
+                (ScheduledPollConsumer) member.context.getRoute("files").getConsumer();
         long before = consumer.getCounter();
         soon().until(() -> consumer.getCounter() >= before + 2);
     }

@@ -47,7 +47,8 @@ final class OnceIT {
 
     private static Redlock connect(String nodes) {
         Redlock engine = JedisRedlock.connect(
-                JedisOptions.builder().nodes(nodes).build(), RedlockOptions.builder().build());
+                JedisOptions.builder().nodes(nodes).build(),
+                RedlockOptions.builder().build());
         await().pollInterval(Duration.ofMillis(10)).until(engine::hasQuorum);
         return engine;
     }
@@ -124,7 +125,8 @@ final class OnceIT {
             linksOfB.to(0).delay(Direction.REPLIES, Duration.ofMillis(700));
             FutureTask<Optional<Once.Claim>> poll = new FutureTask<>(() -> polling.tryBegin("7"));
             new Thread(poll).start();
-            await().pollInterval(Duration.ofMillis(5)).until(() -> linksOfB.to(0).replyBytes() > answered);
+            await().pollInterval(Duration.ofMillis(5))
+                    .until(() -> linksOfB.to(0).replyBytes() > answered);
 
             claim.finish();
             linksOfB.delay(Duration.ZERO);
@@ -149,9 +151,17 @@ final class OnceIT {
 
     @Test
     void refusesInvalidOptionsByName() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new Once(engineA, "a:b")).withMessageContaining("name");
-        assertThatIllegalArgumentException().isThrownBy(() -> a.retention(Duration.ZERO)).withMessageContaining("retention");
-        assertThatIllegalArgumentException().isThrownBy(() -> a.maxHold(Duration.ZERO)).withMessageContaining("maxHold");
-        assertThatIllegalArgumentException().isThrownBy(() -> a.timeout(Duration.ofMillis(-1))).withMessageContaining("timeout");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Once(engineA, "a:b"))
+                .withMessageContaining("name");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> a.retention(Duration.ZERO))
+                .withMessageContaining("retention");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> a.maxHold(Duration.ZERO))
+                .withMessageContaining("maxHold");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> a.timeout(Duration.ofMillis(-1)))
+                .withMessageContaining("timeout");
     }
 }
