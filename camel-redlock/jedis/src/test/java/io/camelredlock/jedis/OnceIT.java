@@ -47,7 +47,7 @@ final class OnceIT {
 
     private static Redlock connect(String nodes) {
         Redlock engine = JedisRedlock.connect(
-                JedisOptions.builder().nodes(nodes).build(),
+                JedisOptions.builder().nodes(nodes).clusterId("shared").build(),
                 RedlockOptions.builder().build());
         await().pollInterval(Duration.ofMillis(10)).until(engine::hasQuorum);
         return engine;
@@ -115,7 +115,10 @@ final class OnceIT {
     @Test
     void aPollReadsAgainUnderItsLease() throws Exception {
         try (Redlock slow = JedisRedlock.connect(
-                JedisOptions.builder().nodes(linksOfB.addresses()).build(),
+                JedisOptions.builder()
+                        .nodes(linksOfB.addresses())
+                        .clusterId("shared")
+                        .build(),
                 RedlockOptions.builder().nodeTimeout(Duration.ofMillis(2_500)).build())) {
             engineB.close();
             Once polling = new Once(slow, "orders");
