@@ -45,6 +45,16 @@ final class PartitionsIT {
         main.setInitialProperties(Map.of("redis.nodes", REDIS.nodes().addresses(), "inbox", inbox.toString()));
         main.bind("work", (Processor) this::writeRouteAndBody);
         main.configure().withRoutesIncludePattern("classpath:examples/partitions.yaml");
+        main.addInitialProperty("camel.cluster.redlock.partitions.big-shard", "1");
+        main.configure().addRoutesBuilder(new RouteBuilder() {
+            @Override
+            public void configure() {
+                routeTemplate("big-Shard")
+                        .templateParameter("partition")
+                        .from("master:s{{partition}}:direct:s")
+                        .stop();
+            }
+        });
         main.start();
         try {
             await().atMost(SOON.multipliedBy(3))
@@ -55,6 +65,7 @@ final class PartitionsIT {
                             .hasService(RedlockClusterService.class)
                             .isBalance())
                     .isTrue();
+            assertThat(main.getCamelContext().getRoute("big-Shard-0")).isNotNull();
         } finally {
             main.stop();
         }
@@ -104,7 +115,7 @@ final class PartitionsIT {
             value = {
                 "shard | 0   | partitions.shard is 0, but a number of partitions must be between 1 and 10000",
                 "shard | a,a | partitions.shard has the name 'a' twice",
-                "shrad | a   | partitions.shrad cannot create the route shrad-a from the route template 'shrad'"
+                "shrad | a   | partitions.shrad must name one route template. The context has [shard]"
             })
     void aBadValueFailsTheStartBeforeAnyTraffic(String template, String value, String message) throws Exception {
         long scripts = REDIS.nodes().get(0).calls("evalsha");

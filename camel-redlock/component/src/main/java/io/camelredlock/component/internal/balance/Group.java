@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +56,9 @@ final class Group {
         if (newTerms || (!peer.equals(published) && nowNanos - publishedNanos >= SHORTEST_PAUSE.toNanos())) {
             published = peer;
             publishedNanos = nowNanos;
-            CompletableFuture<Void> listed = list.joinAs(entry.text()).toCompletableFuture();
+            CompletionStage<Void> listed = list.joinAs(entry.text());
             if (newTerms) {
-                read = listed;
+                read = listed.toCompletableFuture();
                 listed.thenRun(changed);
             }
         }

@@ -3,12 +3,15 @@ package io.camelredlock.component.internal.balance;
 
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ServiceStatus;
+import org.apache.camel.model.Model;
+import org.apache.camel.model.RouteTemplateDefinition;
 import org.apache.camel.support.LifecycleStrategySupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,8 +62,30 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
     }
 
     private void addRoutes(CamelContext context) {
-        Partitions.parse(option.get())
-                .forEach((template, names) -> names.forEach(name -> addRoute(context, template, name)));
+        Partitions.parse(option.get()).forEach((key, names) -> {
+            String template = templateOf(context, key);
+            names.forEach(name -> addRoute(context, template, name));
+        });
+    }
+
+    /** Case and dashes may differ, because environment variables and camel-main 4.22 do not keep them. */
+    private static String templateOf(CamelContext context, String key) {
+        List<String> all =
+                context.getCamelContextExtension().getContextPlugin(Model.class).getRouteTemplateDefinitions().stream()
+                        .map(RouteTemplateDefinition::getId)
+                        .toList();
+        List<String> matches = all.contains(key)
+                ? List.of(key)
+                : all.stream().filter(id -> letters(id).equals(letters(key))).toList();
+        if (matches.size() != 1) {
+            throw new IllegalArgumentException(
+                    "partitions." + key + " must name one route template. The context has " + all);
+        }
+        return matches.get(0);
+    }
+
+    private static String letters(String id) {
+        return id.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
     }
 
     private void addRoute(CamelContext context, String template, String name) {
@@ -73,9 +98,7 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
             added.add(id);
         } catch (Exception failed) {
             throw new IllegalArgumentException(
-                    "partitions." + template + " cannot create the route " + id + " from the route template '"
-                            + template + "': " + failed.getMessage(),
-                    failed);
+                    "partitions." + template + " cannot create the route " + id + ": " + failed.getMessage(), failed);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.balance.SimulatedGroup.Member;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -75,6 +76,15 @@ final class PlannerTest {
 
         assertThat(group.settle()).isLessThan(50 * TTL);
         assertThat(group.leaderless()).isZero();
+    }
+
+    @Test
+    void eachOfNineMembersLeadsOneOrTwoOfTenNamespaces() {
+        SimulatedGroup group = settled(10, 9, new Random(0));
+
+        assertThat(group.acting())
+                .extracting(member -> member.leads.cardinality())
+                .containsExactlyInAnyOrder(2, 1, 1, 1, 1, 1, 1, 1, 1);
     }
 
     private static SimulatedGroup settled(int namespaces, int members, Random random) {
