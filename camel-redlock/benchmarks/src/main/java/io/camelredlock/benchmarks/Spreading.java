@@ -15,16 +15,16 @@ import org.apache.camel.impl.DefaultCamelContext;
 /**
  * Members with {@code balance=true}, in one JVM, with default options and one Redis. One member leads everything, and
  * then the others start: how long it takes until each has its share, and what Redis serves while nothing happens. The
- * first row does not balance, for comparison.
+ * last row does not balance, for comparison.
  */
 final class Spreading {
 
     private static final List<Size> SIZES = List.of(
-            new Size(10, 1_000, false),
             new Size(10, 1_000, true),
             new Size(10, 100, true),
             new Size(2, 1_000, true),
-            new Size(20, 1_000, true));
+            new Size(20, 1_000, true),
+            new Size(10, 100, false));
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private record Size(int members, int namespaces, boolean balance) {}

@@ -105,12 +105,12 @@ final class BalanceIT {
         TestMember a = start("a", 1);
         awaitLoads(12);
         String key = nodes.get(0).keys("redlock-node:group:*").iterator().next();
-        Callable<Boolean> tookSixBack = () -> {
+        Callable<Boolean> tookSixBackTwice = () -> {
             nodes.get(0).command("ZADD", key, "1e15", "idler 1 1 AA== AA==", "1e15", "what another program wrote");
-            return moves(a) == 6 && led(a).size() == 12;
+            return moves(a) == 12 && led(a).size() == 12;
         };
 
-        await().during(TTL.plusSeconds(1)).atMost(SETTLED).until(tookSixBack);
+        await().during(TTL.plusSeconds(1)).atMost(SETTLED.multipliedBy(2)).until(tookSixBackTwice);
         assertThat(a.service.views().report().shares()).isEqualTo(Map.of(a.id(), 6, "idler", 6));
     }
 

@@ -20,13 +20,16 @@ final class Planner {
      */
     record Step(Map<String, Integer> shares, BitSet compete, BitSet giveUp, boolean stuck) {}
 
+    /** One failed move may only mean that the taker heard of it late. */
+    private static final int MOVE_ATTEMPTS = 2;
+
     private final long ttlNanos;
     private final Map<Integer, Long> leaderlessSince = new HashMap<>();
     private final Set<Integer> oldestFirst = new LinkedHashSet<>();
     private final BitSet moving = new BitSet();
     private List<Peer> group = List.of();
     private long calmSince;
-    private boolean stuck;
+    private int failedMoves;
 
     Planner(Duration ttl) {
         this.ttlNanos = ttl.toNanos();
@@ -42,7 +45,11 @@ final class Planner {
                 .boxed()
                 .toList()
                 .forEach(moving::clear);
-        stuck |= moving.intersects(overdue);
+        if (moving.intersects(overdue)) {
+            failedMoves++;
+            moving.clear();
+        }
+        boolean stuck = failedMoves >= MOVE_ATTEMPTS;
 
         BitSet giveUp = new BitSet();
         if (!stuck && nowNanos - calmSince >= ttlNanos) {
@@ -65,7 +72,7 @@ final class Planner {
         if (!terms.equals(group)) {
             group = terms;
             calmSince = nowNanos;
-            stuck = false;
+            failedMoves = 0;
             moving.clear();
         }
         BitSet leads = situation.self().leads();

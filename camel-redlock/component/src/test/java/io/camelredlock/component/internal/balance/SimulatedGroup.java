@@ -96,7 +96,9 @@ final class SimulatedGroup {
 
     void tick() {
         now++;
-        members.removeIf(member -> member.goneAt <= now);
+        if (members.removeIf(member -> member.goneAt <= now)) {
+            changes++;
+        }
         holders.values().removeIf(member -> member.goneAt <= now);
         history.add(members.stream().map(Member::peer).toList());
         List<Member> order = new ArrayList<>(acting());
