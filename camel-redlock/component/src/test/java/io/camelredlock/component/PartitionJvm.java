@@ -11,6 +11,7 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
 import org.apache.camel.support.RoutePolicySupport;
+import org.apache.camel.support.SynchronizationAdapter;
 
 /**
  * A member JVM whose partitions run exchanges of two steps and 200 ms. The arguments are the nodes, its name, the ttl,
@@ -72,16 +73,18 @@ final class PartitionJvm extends RouteBuilder {
 
     private static final class Exchanges extends RoutePolicySupport {
 
+        /** Uses a completion callback, because Camel does not call {@code onExchangeDone} while the context stops. */
         @Override
         public void onExchangeBegin(Route route, Exchange exchange) {
             print("begins", route.getRouteId());
-        }
-
-        @Override
-        public void onExchangeDone(Route route, Exchange exchange) {
-            print(
-                    exchange.isFailed() || exchange.getProperty("finished") == null ? "fails" : "ends",
-                    route.getRouteId());
+            exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+                @Override
+                public void onDone(Exchange done) {
+                    print(
+                            done.isFailed() || done.getProperty("finished") == null ? "fails" : "ends",
+                            route.getRouteId());
+                }
+            });
         }
     }
 
