@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class PlannerTest {
 
     static IntStream seeds() {
-        return Boolean.getBoolean("redlock.long") ? IntStream.range(0, 300) : IntStream.of(0, 1, 2, 3, 4, 65, 262);
+        return Boolean.getBoolean("redlock.long") ? IntStream.range(0, 300) : IntStream.of(0, 1, 2, 65, 262);
     }
 
     @ParameterizedTest
