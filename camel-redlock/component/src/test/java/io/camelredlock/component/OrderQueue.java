@@ -73,7 +73,6 @@ final class OrderQueue implements AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings("try") // Stopping the broker may be interrupted.
     public void close() throws Exception {
         broker.stop();
     }

@@ -4,7 +4,6 @@ package io.camelredlock.examples.failover;
 import io.camelredlock.examples.failover.BalanceStory.Step;
 import io.camelredlock.examples.failover.Recording.Term;
 import java.util.List;
-import java.util.Locale;
 
 /** Draws the {@link BalanceStory} as an SVG file: one lane per partition, coloured by the member that worked on it. */
 final class BalancePicture {
@@ -16,19 +15,6 @@ final class BalancePicture {
     private static final int TOP = 64;
     private static final int LANE = 20;
     private static final int BOTTOM = TOP + Partitions.COUNT * LANE;
-    private static final String FRAME = """
-            <svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 %d %d">
-            <title>Twelve partitions move as members join, die and stop</title>
-            <style>
-            text { font: 12px system-ui, Arial, sans-serif; fill: #475467 }
-            .lane { text-anchor: end } .axis { text-anchor: middle }
-            .step { font-weight: 600; fill: #1b2430 } .member { font-weight: 600; fill: #fff }
-            .A { fill: #2563eb } .B { fill: #d97706 } .C { fill: #0d9488 } .idle { fill: #e9edf2 }
-            path { stroke: #1b2430; stroke-dasharray: 4 3 }
-            </style>
-            <rect width="100%%" height="100%%" rx="8" fill="#fff"/>
-            %s</svg>
-            """;
 
     private final StringBuilder svg = new StringBuilder();
     private final long from;
@@ -46,7 +32,19 @@ final class BalancePicture {
         }
         steps.forEach(picture::step);
         picture.axis();
-        return String.format(Locale.ROOT, FRAME, WIDTH, BOTTOM + 48, picture.svg);
+        return """
+            <svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 %s %s">
+            <title>Twelve partitions move as members join, die and stop</title>
+            <style>
+            text { font: 12px system-ui, Arial, sans-serif; fill: #475467 }
+            .lane { text-anchor: end } .axis { text-anchor: middle }
+            .step { font-weight: 600; fill: #1b2430 } .member { font-weight: 600; fill: #fff }
+            .A { fill: #2563eb } .B { fill: #d97706 } .C { fill: #0d9488 } .idle { fill: #e9edf2 }
+            path { stroke: #1b2430; stroke-dasharray: 4 3 }
+            </style>
+            <rect width="100%%" height="100%%" rx="8" fill="#fff"/>
+            %s</svg>
+            """.formatted(WIDTH, BOTTOM + 48, picture.svg);
     }
 
     private void lane(int partition, List<Term> terms) {

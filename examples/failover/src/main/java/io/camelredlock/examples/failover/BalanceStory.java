@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -82,11 +83,11 @@ final class BalanceStory implements AutoCloseable {
     }
 
     private void kill(String name) throws IOException {
-        settle(name + " is killed", members.remove(name)::close);
+        settle(name + " is killed", Objects.requireNonNull(members.remove(name))::close);
     }
 
     private void stop(String name) throws IOException {
-        try (JvmProcess member = members.remove(name)) {
+        try (JvmProcess member = Objects.requireNonNull(members.remove(name))) {
             settle(name + " stops", member::terminate);
         }
     }

@@ -44,7 +44,6 @@ public final class FolderExample {
         System.exit(example.report(Set.of("A", "B")) ? 0 : 1);
     }
 
-    @SuppressWarnings("try") // C only has to run.
     private void play() throws IOException {
         try (RedisNodes redis = RedisNodes.start(1);
                 JvmProcess a = start("A", redis);
