@@ -14,7 +14,6 @@ public class ClusterServiceProducer {
     RedlockClusterService cluster(@ConfigProperty(name = "redis.nodes") String nodes) {
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes);
-        cluster.setTtl(4000);
         return cluster;
     }
 }

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.LockNotAcquiredException;
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
+import org.apache.camel.Message;
+import org.apache.camel.Processor;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Test;
+
+/** Runs the manual's lock per order with default options. */
+final class OrderLockIT extends RouteBuilder {
+
+    @Override
+    public void configure() {
+        onException(LockNotAcquiredException.class)
+                .handled(true)
+                .setHeader(Exchange.HTTP_RESPONSE_CODE, constant(409))
+                .setBody(constant("Somebody else is changing this order. Try again."));
+
+        onException(QuorumUnreachableException.class, TakeoverPendingException.class)
+                .handled(true)
+                .setHeader(Exchange.HTTP_RESPONSE_CODE, constant(503))
+                .setBody(constant("Orders cannot be changed right now."));
+
+        from("direct:change-order")
+                .toD("redlock:order-${header.orderId}?timeout=2s")
+                .to("bean:orders");
+    }
+
+    @Test
+    void answersWhetherTheOrderIsFreeTakenOrUnreachable() throws Exception {
+        RedlockClusterService cluster = new RedlockClusterService();
+        try (RedisNodes redis = RedisNodes.start(1);
+                CamelContext camel = new DefaultCamelContext()) {
+            cluster.setNodes(redis.addresses());
+            camel.addService(cluster);
+            camel.getRegistry().bind("orders", (Processor)
+                    exchange -> exchange.getIn().setHeader(Exchange.HTTP_RESPONSE_CODE, 200));
+            camel.addRoutes(this);
+            camel.start();
+            try (Lease taken = cluster.redlock()
+                    .acquire(cluster.redlock().request("order-7").timeout(Duration.ofSeconds(10)))
+                    .orElseThrow()) {
+                assertThat(change(camel, 8)).isEqualTo(200);
+                assertThat(change(camel, 7)).isEqualTo(409);
+            }
+
+            redis.get(0).kill();
+
+            assertThat(change(camel, 7)).isEqualTo(503);
+        }
+    }
+
+    private static Object change(CamelContext camel, int order) {
+        Message reply = camel.createFluentProducerTemplate()
+                .withHeader("orderId", order)
+                .to("direct:change-order")
+                .send()
+                .getMessage();
+        return reply.getHeader(Exchange.HTTP_RESPONSE_CODE);
+    }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.testkit.RedisNodes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Processor;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Runs the pollers of the manual on two members with default options. */
+final class PollerIT {
+
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    @TempDir
+    Path inbox;
+
+    private final List<String> imported = new CopyOnWriteArrayList<>();
+
+    @Test
+    void theLeaderPollsAloneAndTheOtherMemberTakesOver() throws Exception {
+        JdbcDataSource shop = new JdbcDataSource();
+        shop.setURL("jdbc:h2:mem:poller;DB_CLOSE_DELAY=-1");
+        JdbcTemplate sql = new JdbcTemplate(shop);
+        sql.execute("create table orders (id int primary key, done boolean default false)");
+        try (RedisNodes redis = RedisNodes.start(1);
+                CamelContext first = member("first", redis, shop);
+                CamelContext second = member("second", redis, shop)) {
+            first.start();
+            deliver(1, sql);
+            second.start();
+            deliver(2, sql);
+            first.stop();
+            deliver(3, sql);
+        }
+
+        assertThat(imported)
+                .containsExactlyInAnyOrder(
+                        "first file 1", "first row 1", "first file 2", "first row 2", "second file 3", "second row 3");
+    }
+
+    private void deliver(int order, JdbcTemplate sql) throws Exception {
+        Path file = Files.move(Files.writeString(inbox.resolve(".new"), "" + order), inbox.resolve(order + ".txt"));
+        sql.update("insert into orders (id) values (?)", order);
+        await().atMost(SOON).until(() -> Files.notExists(file));
+        await().atMost(SOON)
+                .until(() ->
+                        sql.queryForList("select id from orders where not done").isEmpty());
+    }
+
+    private CamelContext member(String name, RedisNodes redis, DataSource shop) throws Exception {
+        RedlockClusterService cluster = new RedlockClusterService();
+        cluster.setNodes(redis.addresses());
+        CamelContext camel = new DefaultCamelContext();
+        camel.getPropertiesComponent().addInitialProperty("inbox", inbox.toString());
+        camel.getRegistry().bind("shop", shop);
+        camel.getRegistry().bind("importer", (Processor) exchange -> imported.add(name
+                + (exchange.getIn().getBody() instanceof Map<?, ?> row
+                        ? " row " + row.get("id")
+                        : " file " + exchange.getIn().getBody(String.class))));
+        camel.addService(cluster);
+        camel.addRoutes(new RouteBuilder() {
+            @Override
+            public void configure() {
+                from("master:inbox:file:{{inbox}}?move=done")
+                        .routePolicy(new RedlockLeadershipPolicy())
+                        .to("bean:importer");
+
+                from("master:orders:sql:select * from orders where not done"
+                                + "?onConsume=update orders set done = true where id = :#id")
+                        .routePolicy(new RedlockLeadershipPolicy())
+                        .to("bean:importer");
+            }
+        });
+        return camel;
+    }
+}
