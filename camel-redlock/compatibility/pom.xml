@@ -442,7 +442,6 @@
     <profile>
       <id>jedis</id>
       <properties>
-        <it.forks>2</it.forks>
         <suite>jedis</suite>
         <suite.artifact>redlock-jedis</suite.artifact>
         <compatibility.skip>false</compatibility.skip>

@@ -15,7 +15,6 @@
 
   <properties>
     <!-- These tests mostly wait for leases to expire. -->
-    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>
