@@ -30,14 +30,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Three JVMs with the default ttl share a folder of each kind, and are killed while they work on a file of each.
  * {@code -Dredlock.long=true} runs 2,000 files per folder with five kills, on each kind of Redis or on those in
- * {@code -Dredlock.topologies}.
+ * {@code -Dredlock.topologies}. {@code -Dredlock.files} sets another number of files.
  */
 @Tag("slow")
 final class FolderCrashIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");
     private static final int KILLS = LONG ? 5 : 1;
-    private static final int FILES_PER_KILL = LONG ? 400 : 20;
+    private static final int FILES_PER_KILL = Integer.getInteger("redlock.files", LONG ? 2_000 : 20) / KILLS;
     private static final Duration LIMIT = Duration.ofMinutes(LONG ? 15 : 2);
     private static final String POLLING = "&greedy=true&delay=" + (LONG ? 15_000 : 500);
     private static final Set<FolderSetup> SETUPS = EnumSet.range(FolderSetup.FILE_MOVE, FolderSetup.FTP_MOVE);
