@@ -14,7 +14,7 @@ final class BalancePicture {
     private static final int RIGHT = WIDTH - 50; // leaves room for the last step's label
     private static final int TOP = 64;
     private static final int LANE = 20;
-    private static final int BOTTOM = TOP + Partitions.COUNT * LANE;
+    private static final int BOTTOM = TOP + PartitionLedgers.COUNT * LANE;
 
     private final StringBuilder svg = new StringBuilder();
     private final long from;
@@ -25,10 +25,10 @@ final class BalancePicture {
         this.to = to;
     }
 
-    static String draw(Partitions partitions, List<Step> steps, long end) {
+    static String draw(PartitionLedgers partitions, List<Step> steps, long end) {
         BalancePicture picture = new BalancePicture(steps.get(0).nanos(), end);
-        for (int partition = 0; partition < Partitions.COUNT; partition++) {
-            picture.lane(partition, Partitions.terms(partitions.ledgers().get(partition)));
+        for (int partition = 0; partition < PartitionLedgers.COUNT; partition++) {
+            picture.lane(partition, PartitionLedgers.terms(partitions.ledgers().get(partition)));
         }
         steps.forEach(picture::step);
         picture.axis();

@@ -42,7 +42,7 @@ final class BalanceStory implements AutoCloseable {
     /** Plays the story and draws it. Returns true if no partition had two owners at once. */
     static boolean run(Path target) throws IOException {
         Path ledgers = Files.createDirectories(target.resolve("failover-balance-ledgers"));
-        Partitions.deleteLedgers(ledgers);
+        PartitionLedgers.deleteLedgers(ledgers);
         Path logFile = target.resolve("failover-balance-members.log");
         System.out.println("The members log to " + logFile);
         try (PrintStream log = new PrintStream(logFile.toFile(), StandardCharsets.UTF_8);
@@ -98,11 +98,11 @@ final class BalanceStory implements AutoCloseable {
         long since = say(label);
         action.run();
         Map<String, Integer> equal = new TreeMap<>();
-        members.keySet().forEach(name -> equal.put(name, Partitions.COUNT / members.size()));
+        members.keySet().forEach(name -> equal.put(name, PartitionLedgers.COUNT / members.size()));
         awaitShares(equal, since);
         awaitShares(equal, System.nanoTime() + WATCH.toNanos());
 
-        int moves = Partitions.read(ledgers).moves() - movesBefore;
+        int moves = PartitionLedgers.read(ledgers).moves() - movesBefore;
         String shares = equal.entrySet().stream()
                 .map(share -> share.getKey() + " " + share.getValue())
                 .collect(Collectors.joining(", "));
@@ -113,17 +113,17 @@ final class BalanceStory implements AutoCloseable {
     private void awaitShares(Map<String, Integer> shares, long since) {
         MemberProcesses.await("the shares are " + shares)
                 .pollInterval(Duration.ofMillis(200))
-                .until(() -> Partitions.read(ledgers).sharesSince(since), shares::equals);
+                .until(() -> PartitionLedgers.read(ledgers).sharesSince(since), shares::equals);
     }
 
     private boolean report(Path picture) throws IOException {
-        Partitions partitions = Partitions.read(ledgers);
+        PartitionLedgers partitions = PartitionLedgers.read(ledgers);
         Files.writeString(picture, BalancePicture.draw(partitions, steps, System.nanoTime()));
         System.out.println("The picture is in " + picture);
         System.out.printf(
                 Locale.ROOT,
                 "RESULT {\"partitions\":%d,\"moves\":%s,\"overlaps\":%d}%n",
-                Partitions.COUNT,
+                PartitionLedgers.COUNT,
                 steps.stream().map(Step::moves).toList(),
                 partitions.overlaps());
         return partitions.overlaps() == 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.examples.folder;
 
-import io.camelredlock.examples.folder.Ledger.Entry;
+import io.camelredlock.examples.folder.FileLedger.Entry;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
- * Three {@link Member}s empty a shared folder, and two of them are killed in the middle of a file. The exit status is 0 if the
- * {@link Ledger} shows that every file was finished, and that only the work of a killed member was repeated.
+ * Three {@link FolderMember}s empty a shared folder, and two of them are killed in the middle of a file. The exit status is 0 if the
+ * {@link FileLedger} shows that every file was finished, and that only the work of a killed member was repeated.
  */
 public final class FolderExample {
 
@@ -28,12 +28,12 @@ public final class FolderExample {
     private final AtomicInteger readyMembers = new AtomicInteger();
     private final Path folder;
     private final Path inbox;
-    private final Ledger ledger;
+    private final FileLedger ledger;
 
     private FolderExample(Path folder) throws IOException {
         this.folder = folder;
         this.inbox = Files.createDirectory(folder.resolve("inbox"));
-        this.ledger = new Ledger(Files.createFile(folder.resolve("ledger.txt")));
+        this.ledger = new FileLedger(Files.createFile(folder.resolve("ledger.txt")));
     }
 
     /** Takes no arguments. Each run has a new folder under {@code target}. */
@@ -65,7 +65,7 @@ public final class FolderExample {
     }
 
     private JvmProcess start(String name, RedisNodes redis) {
-        return JvmProcess.of(Member.class)
+        return JvmProcess.of(FolderMember.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx96m")
                 .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
                 .arguments(
@@ -95,7 +95,7 @@ public final class FolderExample {
         for (String file : FILES) {
             List<Entry> history =
                     entries.stream().filter(entry -> entry.file().equals(file)).toList();
-            boolean once = Ledger.isFinishedOnce(history, killed);
+            boolean once = FileLedger.isFinishedOnce(history, killed);
             System.out.println("  " + file + "  " + history + (once ? "" : "  WRONG"));
             finished += once ? 1 : 0;
             takenOver += history.size() > 2 ? 1 : 0;

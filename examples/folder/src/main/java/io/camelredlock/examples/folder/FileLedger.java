@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A text file to which all members append a line when they start a file and when they finish it. */
-record Ledger(Path path) {
+record FileLedger(Path path) {
 
     static final String STARTED = "started";
     static final String FINISHED = "finished";

@@ -8,12 +8,12 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
 
 /** One of the JVMs that empty the folder. This is all that an application needs. */
-final class Member extends RouteBuilder {
+final class FolderMember extends RouteBuilder {
 
     private final String name;
-    private final Ledger ledger;
+    private final FileLedger ledger;
 
-    private Member(String name, Ledger ledger) {
+    private FolderMember(String name, FileLedger ledger) {
         this.name = name;
         this.ledger = ledger;
     }
@@ -24,7 +24,7 @@ final class Member extends RouteBuilder {
         camel.addProperty("camel.component.redlock.nodes", arguments[1]);
         camel.addProperty("inbox", arguments[2]);
         camel.bind("once", new RedlockIdempotentRepository("inbox"));
-        camel.configure().addRoutesBuilder(new Member(arguments[0], new Ledger(Path.of(arguments[3]))));
+        camel.configure().addRoutesBuilder(new FolderMember(arguments[0], new FileLedger(Path.of(arguments[3]))));
         camel.start();
         System.out.println("READY");
         Thread.currentThread().join();
@@ -39,8 +39,8 @@ final class Member extends RouteBuilder {
 
     private void work(Exchange exchange) throws Exception {
         String file = exchange.getMessage().getHeader(Exchange.FILE_NAME, String.class);
-        ledger.append(name, Ledger.STARTED, file);
+        ledger.append(name, FileLedger.STARTED, file);
         Thread.sleep(500); // stands for the real work
-        ledger.append(name, Ledger.FINISHED, file);
+        ledger.append(name, FileLedger.FINISHED, file);
     }
 }

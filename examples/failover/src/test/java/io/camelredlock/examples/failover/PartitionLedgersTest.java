@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class PartitionsTest {
+class PartitionLedgersTest {
 
-    private final Partitions partitions = new Partitions(List.of(
+    private final PartitionLedgers partitions = new PartitionLedgers(List.of(
             List.of(new Tick(10, "A", 1, true), new Tick(20, "A", 1, true), new Tick(30, "B", 2, true)),
             List.of(new Tick(10, "A", 1, true), new Tick(15, "B", 2, true), new Tick(20, "A", 1, false)),
             List.of()));

@@ -3,14 +3,14 @@ package io.camelredlock.examples.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.examples.folder.Ledger.Entry;
+import io.camelredlock.examples.folder.FileLedger.Entry;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LedgerTest {
+class FileLedgerTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -27,6 +27,6 @@ class LedgerTest {
                 .map(entry -> new Entry(entry.substring(0, 1), entry.substring(2), "invoice.txt"))
                 .toList();
 
-        assertThat(Ledger.isFinishedOnce(entries, Set.of("A"))).isEqualTo(accepted);
+        assertThat(FileLedger.isFinishedOnce(entries, Set.of("A"))).isEqualTo(accepted);
     }
 }

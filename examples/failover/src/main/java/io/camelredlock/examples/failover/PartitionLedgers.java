@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Who worked on which partition and when, according to the ledgers of the {@link PartitionMember}s. */
-record Partitions(List<List<Tick>> ledgers) {
+record PartitionLedgers(List<List<Tick>> ledgers) {
 
     static final int COUNT = 12;
 
@@ -23,12 +23,12 @@ record Partitions(List<List<Tick>> ledgers) {
         }
     }
 
-    static Partitions read(Path folder) throws IOException {
+    static PartitionLedgers read(Path folder) throws IOException {
         List<List<Tick>> ledgers = new ArrayList<>();
         for (int partition = 0; partition < COUNT; partition++) {
             ledgers.add(Ledger.read(folder.resolve("" + partition)));
         }
-        return new Partitions(ledgers);
+        return new PartitionLedgers(ledgers);
     }
 
     /** Returns the leaderships of one partition, each from its first tick to its last. */
