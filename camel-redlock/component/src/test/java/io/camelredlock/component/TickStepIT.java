@@ -63,6 +63,21 @@ final class TickStepIT extends TwoTickingContexts {
     }
 
     @Test
+    void aMarkFarInTheFutureDropsTicksWhereasMinutesOfDifferenceDoNot() throws Exception {
+        startBoth(r -> r.from("direct:tick").to(step).process(shortWork()));
+        long now = System.currentTimeMillis();
+        ended(fire(first, now + Duration.ofMinutes(10).toMillis()));
+        assertThat(ended(fire(second, now)).getException()).isNull();
+        assertThat(count(second, TICK_DROPPED)).isZero();
+
+        ended(fire(first, now + Duration.ofDays(365).toMillis()));
+
+        assertThat(ended(fire(second, now)).getException()).isNull();
+        assertThat(count(second, TICK_DROPPED)).isOne();
+        assertThat(work.entries()).hasSize(2);
+    }
+
+    @Test
     void aNewerTickReplacesTheWaitingOneAndRunsNeverOverlap() throws Exception {
         startBoth(r -> r.from("direct:tick").to(step).process(longWork()));
         CompletableFuture<Exchange> running = fire(first, 1_000);
@@ -75,7 +90,9 @@ final class TickStepIT extends TwoTickingContexts {
         assertThat(ended(older).getException()).isNull();
         assertThat(count(second, TICK_DROPPED)).isOne();
         ended(fire(second, 3_000));
-        assertThat(count(second, TICK_DROPPED)).as("after the same tick came again").isOne();
+        assertThat(count(second, TICK_DROPPED))
+                .as("after the same tick came again")
+                .isOne();
         ended(fire(second, 2_500));
         assertThat(count(second, TICK_DROPPED)).as("after an older tick came").isEqualTo(2);
         workMayEnd.countDown();
@@ -164,7 +181,8 @@ final class TickStepIT extends TwoTickingContexts {
         first.start(TestRoutes.of(r -> r.from("direct:tick").to(step).process(shortWork())));
         Lease other = first.heldByOther(name);
         CompletableFuture<Exchange> unlimited = fire(first, 1_000);
-        soon().during(Duration.ofMillis(200)).until(() -> first.component().redlock().waiters() == 1);
+        soon().during(Duration.ofMillis(200))
+                .until(() -> first.component().redlock().waiters() == 1);
 
         other.release();
 
@@ -206,16 +224,21 @@ final class TickStepIT extends TwoTickingContexts {
             r.from("direct:plain").to("redlock:" + name);
         }));
 
-        assertThat(first.send("direct:tick").getException()).hasMessageContainingAll("scheduledFireTime is missing", "period=1h");
-        assertThat(first.send("direct:tick", Map.of("scheduledFireTime", "soon")).getException())
+        assertThat(first.send("direct:tick").getException())
+                .hasMessageContainingAll("scheduledFireTime is missing", "period=1h");
+        assertThat(first.send("direct:tick", Map.of("scheduledFireTime", "soon"))
+                        .getException())
                 .hasMessageContaining("is no time, but soon");
         assertThat(ended(fire(first, 1_000)).getException()).hasMessageContaining("cannot be released");
-        assertThat(first.send("direct:handover", Map.of("scheduledFireTime", 2_000)).getException())
+        assertThat(first.send("direct:handover", Map.of("scheduledFireTime", 2_000))
+                        .getException())
                 .hasMessageContaining("or handed over");
         assertThat(first.send("direct:locked").getException()).hasMessageContaining("acquires the lock itself");
-        assertThat(first.send("direct:plain", Map.of(RedlockConstants.OVERRIDE_OPERATION, "oncePerTick")).getException())
+        assertThat(first.send("direct:plain", Map.of(RedlockConstants.OVERRIDE_OPERATION, "oncePerTick"))
+                        .getException())
                 .hasMessageContaining("set the operation in the URI");
-        assertThat(first.send("direct:tick", Map.of(RedlockConstants.OVERRIDE_OPERATION, "acquire")).getException())
+        assertThat(first.send("direct:tick", Map.of(RedlockConstants.OVERRIDE_OPERATION, "acquire"))
+                        .getException())
                 .hasMessageContaining("set the operation in the URI");
     }
 }

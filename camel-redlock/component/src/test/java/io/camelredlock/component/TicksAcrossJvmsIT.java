@@ -84,7 +84,10 @@ final class TicksAcrossJvmsIT {
     private static void disturb(RedisNodes nodes, String topology) {
         switch (topology) {
             case "sentinel", "cluster" -> nodes.replication().failOver(0);
-            default -> nodes.get(0).restartEmpty();
+            default -> {
+                nodes.get(0).kill();
+                nodes.get(0).restartEmpty();
+            }
         }
     }
 

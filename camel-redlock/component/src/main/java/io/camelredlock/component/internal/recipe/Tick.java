@@ -31,6 +31,9 @@ final class Tick {
     private static final String MARKS = "oncePerTick";
     private static final Duration RETENTION = Duration.ofDays(8);
 
+    /** A mark that is further ahead than this means a broken clock, and perhaps a job that no member runs. */
+    private static final Duration WRONG_CLOCK = Duration.ofHours(1);
+
     private final LeaseRequest request;
     private final long time;
     private final long fired;
@@ -77,7 +80,11 @@ final class Tick {
 
     /** Ends a tick that had been passed when it arrived. */
     void skip(long latest) {
-        if (latest > time && latest > fired) {
+        if (latest > time && latest - fired > WRONG_CLOCK.toMillis()) {
+            dropped("the schedule is marked as finished until " + Instant.ofEpochMilli(latest)
+                    + ". Correct the clocks of the members. If one was ahead, also give the job a new name in its"
+                    + " redlock: URI, or no member will run it until then");
+        } else if (latest > time && latest > fired) {
             LOG.warn(
                     "Skipping {}: the tick at {} has finished already. The clock of this member is late, or that of"
                             + " another member is early",
