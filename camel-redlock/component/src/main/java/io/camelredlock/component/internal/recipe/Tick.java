@@ -86,8 +86,8 @@ final class Tick {
                     + " redlock: URI, or no member will run it until then");
         } else if (latest > time && latest > fired) {
             LOG.warn(
-                    "Skipping {}: the tick at {} has finished already. The clock of this member is late, or that of"
-                            + " another member is early",
+                    "Skipping {}: the tick at {} has finished already. This member was held up, or the clocks of"
+                            + " the members differ",
                     this,
                     Instant.ofEpochMilli(latest));
         }
