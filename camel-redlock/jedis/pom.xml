@@ -13,10 +13,6 @@
   <name>camel-redlock: jedis</name>
   <description>One Redis node, spoken to over Jedis</description>
 
-  <properties>
-    <!-- These tests mostly wait for leases to expire. -->
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.camelredlock</groupId>
