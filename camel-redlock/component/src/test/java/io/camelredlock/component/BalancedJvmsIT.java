@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * times, so it needs a quiet machine.
  */
 @Tag("slow")
+@Tag("workload")
 final class BalancedJvmsIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");

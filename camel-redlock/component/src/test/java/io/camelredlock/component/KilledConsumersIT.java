@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * kills on every topology, and on the logic of Camel's own Redis repository.
  */
 @Tag("slow")
+@Tag("workload")
 final class KilledConsumersIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");

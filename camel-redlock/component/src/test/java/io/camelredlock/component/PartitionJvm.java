@@ -32,7 +32,6 @@ final class PartitionJvm extends RouteBuilder {
         service.setNodes(arguments[0]);
         service.setMemberId(arguments[1]);
         service.setTtl(Long.parseLong(arguments[2]));
-        service.setNodeTimeout(service.getTtl() / 5); // JVMs that start at once stall each other
         String template = arguments[3];
         context.addRoutes(new PartitionJvm(template));
         boolean canBalance = Stream.of(service.getClass().getMethods())
