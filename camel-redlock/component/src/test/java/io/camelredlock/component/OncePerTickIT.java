@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** If all members have the same schedule, one of them handles each tick. */
+@Tag("camel-contract")
 @Tag("slow")
 final class OncePerTickIT {
 

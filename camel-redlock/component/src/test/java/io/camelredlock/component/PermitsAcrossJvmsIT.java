@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * runs 2,000 exchanges on each topology.
  */
 @Tag("slow")
+@Tag("workload")
 final class PermitsAcrossJvmsIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");

@@ -22,6 +22,7 @@ import org.quartz.TriggerBuilder;
 import org.quartz.impl.matchers.GroupMatcher;
 
 /** The step behind Camel's real schedulers. */
+@Tag("camel-contract")
 @Tag("slow")
 final class TickSchedulersIT extends TwoTickingContexts {
 

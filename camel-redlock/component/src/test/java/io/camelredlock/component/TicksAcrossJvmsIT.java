@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * topology. {@code -Dticks.topology=sentinel} selects one.
  */
 @Tag("slow")
+@Tag("workload")
 final class TicksAcrossJvmsIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");
