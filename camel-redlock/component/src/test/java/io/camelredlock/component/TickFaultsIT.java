@@ -65,7 +65,8 @@ final class TickFaultsIT extends TwoTickingContexts {
     @Test
     void ticksThatComeFasterThanTheTakeoverWaitDoNotStartItAgain() throws Exception {
         first.component().getConfiguration().setTakeover(Takeover.STRICT); // every acquisition waits
-        first.start(TestRoutes.of(r -> r.from("timer:fast?period=200").to(step + "&period=200").process(shortWork())));
+        first.start(TestRoutes.of(
+                r -> r.from("timer:fast?period=200").to(step + "&period=200").process(shortWork())));
 
         soon().until(() -> !work.entries().isEmpty());
 
@@ -74,7 +75,8 @@ final class TickFaultsIT extends TwoTickingContexts {
 
     @Test
     void aMarkThatCannotBeWrittenIsCountedAndDoesNotFailTheExchange(RedisNodes nodes) throws Exception {
-        first.start(TestRoutes.of(r -> r.from("direct:tick").to(step).process(exchange -> nodes.get(0).kill())));
+        first.start(TestRoutes.of(r ->
+                r.from("direct:tick").to(step).process(exchange -> nodes.get(0).kill())));
 
         assertThat(ended(fire(first, 1_000)).getException()).isNull();
 
@@ -84,12 +86,16 @@ final class TickFaultsIT extends TwoTickingContexts {
     @Test
     void aWaitingTickDoesNotHoldUpTheStopOfItsRoute() throws Exception {
         AtomicLong completed = new AtomicLong();
-        second.start(TestRoutes.of(r -> r.from("direct:hold").to("redlock:" + name).process(longWork())));
+        second.start(
+                TestRoutes.of(r -> r.from("direct:hold").to("redlock:" + name).process(longWork())));
         CompletableFuture<Exchange> holder = second.sendAsync("direct:hold");
         soon().until(() -> !work.entries().isEmpty());
         first.start(TestRoutes.of(r -> {
             r.onCompletion().onCompleteOnly().process(exchange -> completed.incrementAndGet());
-            r.from("timer:once?delay=0&repeatCount=1").routeId("job").to(step + "&period=1h").process(shortWork());
+            r.from("timer:once?delay=0&repeatCount=1")
+                    .routeId("job")
+                    .to(step + "&period=1h")
+                    .process(shortWork());
         }));
         awaitWaiter(first);
 

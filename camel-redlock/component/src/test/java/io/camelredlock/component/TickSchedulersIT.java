@@ -34,22 +34,30 @@ final class TickSchedulersIT extends TwoTickingContexts {
     @Test
     void eachSchedulerRunsEachTickOnce() throws Exception {
         List<String> sources = List.of(
-                "quartz:q?cron=*+*+*+*+*+?", "cron:c?schedule=*+*+*+*+*+?", "timer:t?delay=0&period=300", "scheduler:s?initialDelay=0&delay=300");
+                "quartz:q?cron=*+*+*+*+*+?",
+                "cron:c?schedule=*+*+*+*+*+?",
+                "timer:t?delay=0&period=300",
+                "scheduler:s?initialDelay=0&delay=300");
         startBoth(r -> sources.forEach(source -> r.from(source)
-                .to("redlock:" + name + source.charAt(0) + "?operation=oncePerTick" + (source.contains("*") ? "" : "&period=1s"))
+                .to("redlock:" + name + source.charAt(0) + "?operation=oncePerTick"
+                        + (source.contains("*") ? "" : "&period=1s"))
                 .process(exchange -> work.write(source.charAt(0) + " " + tickOf(exchange)))));
 
         soon().until(() -> sources.stream()
-                .allMatch(source -> work.entries().stream().filter(entry -> entry.charAt(0) == source.charAt(0)).count() >= 3));
+                .allMatch(source -> work.entries().stream()
+                                .filter(entry -> entry.charAt(0) == source.charAt(0))
+                                .count()
+                        >= 3));
 
         assertThat(work.entries()).doesNotHaveDuplicates().allMatch(entry -> entry.endsWith("000"));
     }
 
     @Test
     void twentyJobsAtOneInstantRunTogetherOnTenQuartzThreads() throws Exception {
-        startBoth(r -> IntStream.range(0, 20).forEach(job -> r.from("quartz:job" + job + NEW_YEAR)
-                .to("redlock:" + name + job + "?operation=oncePerTick")
-                .process(work.workUntil(workMayEnd, "job"))));
+        startBoth(r -> IntStream.range(0, 20)
+                .forEach(job -> r.from("quartz:job" + job + NEW_YEAR)
+                        .to("redlock:" + name + job + "?operation=oncePerTick")
+                        .process(work.workUntil(workMayEnd, "job"))));
         assertThat(scheduler(first).getMetaData().getThreadPoolSize()).isEqualTo(10);
         Instant now = Instant.now();
 
@@ -74,7 +82,8 @@ final class TickSchedulersIT extends TwoTickingContexts {
 
         fireAll(first, Instant.now());
 
-        soon().until(() -> work.has("job begins") && PluginHelper.getAsyncProcessorAwaitManager(first.context).size() == 1);
+        soon().until(() -> work.has("job begins")
+                && PluginHelper.getAsyncProcessorAwaitManager(first.context).size() == 1);
         assertThat(scheduler(first).getCurrentlyExecutingJobs()).hasSize(1);
     }
 
@@ -99,12 +108,16 @@ final class TickSchedulersIT extends TwoTickingContexts {
     private static void fireAll(LockContext member, Instant time) throws SchedulerException {
         Scheduler scheduler = scheduler(member);
         for (JobKey job : scheduler.getJobKeys(GroupMatcher.anyGroup())) {
-            scheduler.scheduleJob(TriggerBuilder.newTrigger().forJob(job).startAt(Date.from(time)).build());
+            scheduler.scheduleJob(TriggerBuilder.newTrigger()
+                    .forJob(job)
+                    .startAt(Date.from(time))
+                    .build());
         }
     }
 
     private int inflight() {
-        return first.context.getInflightRepository().size() + second.context.getInflightRepository().size();
+        return first.context.getInflightRepository().size()
+                + second.context.getInflightRepository().size();
     }
 
     private static Scheduler scheduler(LockContext member) {

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.core.Lease;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.testkit.RedisNodes;
-import java.time.Duration;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Message;
@@ -49,12 +47,10 @@ final class OrderLockIT extends RouteBuilder {
                     exchange -> exchange.getIn().setHeader(Exchange.HTTP_RESPONSE_CODE, 200));
             camel.addRoutes(this);
             camel.start();
-            try (Lease taken = cluster.redlock()
-                    .acquire(cluster.redlock().request("order-7").timeout(Duration.ofSeconds(10)))
-                    .orElseThrow()) {
-                assertThat(change(camel, 8)).isEqualTo(200);
-                assertThat(change(camel, 7)).isEqualTo(409);
-            }
+            assertThat(change(camel, 8)).isEqualTo(200);
+
+            assertThat(cluster.redlock().tryAcquire("order-7")).isPresent();
+            assertThat(change(camel, 7)).isEqualTo(409);
 
             redis.get(0).kill();
 
