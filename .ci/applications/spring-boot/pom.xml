@@ -28,6 +28,13 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>org.apache.camel</groupId>
+        <artifactId>camel-bom</artifactId>
+        <version>${camel.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>io.camelredlock</groupId>
         <artifactId>camel-redlock-bom</artifactId>
         <version>0.3.0</version>
@@ -49,7 +56,6 @@
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-master</artifactId>
-      <version>${camel.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -64,7 +64,7 @@ final class DayInTheLifeIT {
         member.send("free");
         logs(
                 "INFO An operator (test) asks this member to free lock \"order/\\\"7\\\"\\n[main] ERROR forged\" with grant *",
-                "WARN 'order/\"7\"\\u000a[main] ERROR forged' released by force on b-*",
+                "WARN 'order/\"7\"\\u000a[main] ERROR forged' released by force at the request of member b-*",
                 "WARN Lease on ['order/\"7\"\\u000a[main] ERROR forged'] lost: FORCE_RELEASED*");
     }
 

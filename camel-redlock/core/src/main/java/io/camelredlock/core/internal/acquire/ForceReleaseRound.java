@@ -84,7 +84,7 @@ public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
         ForcedRelease removed = new ForcedRelease(members, votes.list());
         if (removed.wasHeld()) {
             LOG.warn(
-                    "{} released by force on {}: removed the grant of {}; {}",
+                    "{} released by force at the request of member {}: removed the grant of {}; {}",
                     resource,
                     nodes.options().memberId(),
                     members.isEmpty() ? "an unnamed holder" : Printable.of(String.join(", ", members)),
