@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dredlock.topologies}. {@code -Dredlock.files} sets another number of files.
  */
 @Tag("slow")
+@Tag("workload")
 final class FolderCrashIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");
@@ -142,6 +143,7 @@ final class FolderCrashIT {
                     .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m")
                     .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=error")
                     .jvmOptions("-Dorg.slf4j.simpleLogger.log.io.camelredlock=warn")
+                    .jvmOptions("-Dorg.slf4j.simpleLogger.log.org.apache.camel.component.file=warn")
                     .arguments(
                             Stream.concat(Stream.of(nodes.addresses()), folders).toArray(String[]::new))
                     .onLine(line -> record(line.split(" ", -1)))

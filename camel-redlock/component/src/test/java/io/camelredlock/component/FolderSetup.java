@@ -34,10 +34,12 @@ enum FolderSetup {
 
     /** Adds numbered files to the folder and returns their names. Each appears complete. */
     static List<String> deliver(Path folder, int from, int count) throws IOException {
+        // If two members create the target of their moves at once, one move may fail, and its file would run again.
+        Files.createDirectories(folder.resolve(".done"));
         List<String> names = new ArrayList<>();
         for (int number = from; number < from + count; number++) {
             String name = folder.getFileName() + "-" + number + ".txt";
-            Path hidden = Files.writeString(Files.createDirectories(folder).resolve("." + name), name);
+            Path hidden = Files.writeString(folder.resolve("." + name), name);
             Files.move(hidden, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             names.add(name);
         }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The repository when a worker or Redis fails. */
+@Tag("camel-contract")
 final class RepositoryFaultsIT extends TwoOnceMembers {
 
     @AfterEach

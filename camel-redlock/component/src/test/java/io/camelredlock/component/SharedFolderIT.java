@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two members read one folder. */
+@Tag("camel-contract")
 final class SharedFolderIT extends TwoOnceMembers {
 
     @TempDir
