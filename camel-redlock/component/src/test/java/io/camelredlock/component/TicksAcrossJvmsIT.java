@@ -78,13 +78,20 @@ final class TicksAcrossJvmsIT {
         return switch (topology) {
             case "sentinel" -> RedisNodes.builder().sentinel().start();
             case "cluster" -> RedisNodes.builder().cluster().start();
-            default -> RedisNodes.start(topology.equals("one") ? 1 : 3);
+            // A single Redis that restarts empty forgets the mark, and members that still wait repeat the tick.
+            case "one" ->
+                RedisNodes.builder().nodes(1).arguments("--appendonly", "yes").start();
+            default -> RedisNodes.start(3);
         };
     }
 
     private static void disturb(RedisNodes nodes, String topology) {
         switch (topology) {
             case "sentinel", "cluster" -> nodes.replication().failOver(0);
+            case "one" -> {
+                nodes.get(0).kill();
+                nodes.get(0).restart();
+            }
             default -> {
                 nodes.get(0).kill();
                 nodes.get(0).restartEmpty();
