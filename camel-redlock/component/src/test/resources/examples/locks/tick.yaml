@@ -1,7 +1,7 @@
 - route:
     id: tick
     from:
-      uri: "cron:report?schedule=0+0+2+*+*+?"
+      uri: "quartz:report?cron=0+0+2+*+*+?"
       steps:
         - to: "redlock:report?operation=oncePerTick"
         - to: "bean:work"

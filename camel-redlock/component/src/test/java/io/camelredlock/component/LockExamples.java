@@ -44,7 +44,7 @@ enum LockExamples {
     tick(new RouteBuilder() {
         @Override
         public void configure() {
-            from("cron:report?schedule=0+0+2+*+*+?")
+            from("quartz:report?cron=0+0+2+*+*+?")
                     .to("redlock:report?operation=oncePerTick")
                     .to("bean:work");
         }

@@ -12,7 +12,7 @@ public interface EndpointStep {
     EndpointStep LOCK = LockOperations::begin;
 
     /** Runs when the producer starts, after the options have been checked. */
-    default void start(CamelContext context, String resource) {}
+    default void start(CamelContext context, String resource) throws Exception {}
 
     StepResult.Pending begin(LockOperations operations, LockCall call, Exchange exchange) throws LockNotHeldException;
 }

@@ -47,7 +47,10 @@ public final class TickStep implements EndpointStep {
     }
 
     @Override
-    public void start(CamelContext context, String resource) {
+    public void start(CamelContext context, String resource) throws Exception {
+        if (period == null) {
+            context.addStartupListener((started, already) -> TickSources.warn(started, settings));
+        }
         QuartzThreads.addTo(context);
         Tick.prepareCounters(locks.engine(), resource);
     }

@@ -27,8 +27,7 @@ final class TickTime {
         if (time == null || time < 0) {
             throw new IllegalArgumentException(ResourceNames.printable("oncePerTick cannot tell the tick of '" + name
                     + "': the header " + HEADER + (header == null ? " is missing" : " is no time, but " + header)
-                    + ". Only quartz: and cron: on Quartz set it. For timer:, scheduler: and Spring's cron, set the"
-                    + " option period, such as period=1h"));
+                    + ". Only quartz: and cron: on Quartz set it. " + TickSources.ADVICE));
         }
         return time;
     }
