@@ -143,7 +143,8 @@ final class FolderCrashIT {
                     .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m")
                     .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=error")
                     .jvmOptions("-Dorg.slf4j.simpleLogger.log.io.camelredlock=warn")
-                    .jvmOptions("-Dorg.slf4j.simpleLogger.log.org.apache.camel.component.file=warn")
+                    .jvmOptions(
+                            "-Dorg.slf4j.simpleLogger.log.org.apache.camel.component.file.GenericFileOnCompletion=warn")
                     .arguments(
                             Stream.concat(Stream.of(nodes.addresses()), folders).toArray(String[]::new))
                     .onLine(line -> record(line.split(" ", -1)))

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import static org.awaitility.Awaitility.await;
+
 import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
@@ -39,7 +43,12 @@ final class OnceMember implements AutoCloseable {
     OnceMember start(LambdaRouteBuilder routes) throws Exception {
         context.addRoutes(TestRoutes.of(routes));
         context.start();
-        LockContext.awaitAllNodes(component().redlock());
+        // A new Sentinel counts only after two ttls.
+        await().pollInterval(Duration.ofMillis(20))
+                .atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> component().redlock().nodeConditions().values(),
+                        all -> Set.of("ok").containsAll(all));
         return this;
     }
 
