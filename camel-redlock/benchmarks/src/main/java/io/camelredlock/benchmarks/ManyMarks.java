@@ -37,7 +37,7 @@ final class ManyMarks {
         int lapKeys = Scale.of(arguments).pick(62_500, 1_000_000) / LAPS;
         Report report = new Report("many-marks");
         try (RedisNodes nodes = RedisNodes.start(1);
-                NewKeys repository = new NewKeys(nodes)) {
+                NewKeys repository = new NewKeys(nodes.addresses())) {
             ManyMarks marks = new ManyMarks(nodes);
             for (int lap = 1; lap <= LAPS; lap++) {
                 report.add(marks.lap(repository, lapKeys, lap * lapKeys));

@@ -5,7 +5,6 @@ import io.camelredlock.benchmarks.clients.Callers;
 import io.camelredlock.benchmarks.clients.Contestant;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockIdempotentRepository;
-import io.camelredlock.testkit.RedisNodes;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.camel.Exchange;
@@ -19,10 +18,10 @@ final class NewKeys implements Contestant {
     private final DefaultCamelContext context = new DefaultCamelContext();
     private final RedlockIdempotentRepository repository = new RedlockIdempotentRepository("orders");
 
-    NewKeys(RedisNodes nodes) throws Exception {
+    NewKeys(String addresses) throws Exception {
         context.disableJMX();
         RedlockComponent redlock = context.getComponent("redlock", RedlockComponent.class);
-        redlock.getConfiguration().setNodes(nodes.addresses());
+        redlock.getConfiguration().setNodes(addresses);
         context.addService(repository);
         context.start();
     }

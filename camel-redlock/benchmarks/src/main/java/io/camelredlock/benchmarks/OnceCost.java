@@ -7,6 +7,9 @@ import io.camelredlock.benchmarks.clients.Engine;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
+import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
@@ -18,25 +21,37 @@ import java.util.List;
  */
 final class OnceCost {
 
+    private static final Duration EACH_WAY = Duration.ofNanos(250_000);
+
     private OnceCost() {}
 
     public static void main(String[] arguments) throws Exception {
+        Scale scale = Scale.of(arguments);
         Report report = new Report("once-cost");
         for (int count : List.of(1, 3)) {
-            compete(count, Scale.of(arguments), report);
+            try (RedisNodes nodes = RedisNodes.start(count)) {
+                for (int callers : List.of(32, 1)) {
+                    compete(nodes, nodes.addresses(), callers, scale)
+                            .forEach(row -> report.add(row.with("link", "none")));
+                }
+            }
+            try (RedisNodes nodes = RedisNodes.start(count);
+                    NodeLinks links = nodes.links()) {
+                links.delay(EACH_WAY);
+                compete(nodes, links.addresses(), 1, scale).forEach(row -> report.add(row.with("link", "0.5 ms")));
+            }
         }
         report.print();
     }
 
-    private static void compete(int count, Scale scale, Report report) throws Exception {
-        try (RedisNodes nodes = RedisNodes.start(count);
-                Contestant locks = new NewNames(Engine.connect(nodes, RedlockOptions.defaults()));
-                Contestant repository = new NewKeys(nodes)) {
-            for (int callers : List.of(32, 1)) {
-                List<Runner> runners = Runner.of(List.of(locks, repository), callers, Duration.ofMillis(400));
-                Runner.compete(nodes, runners, scale.pick(5, 21))
-                        .forEach(row -> report.add(row.with("callers", callers)));
-            }
+    private static List<Row> compete(RedisNodes nodes, String addresses, int callers, Scale scale) throws Exception {
+        JedisOptions redis = JedisOptions.builder().nodes(addresses).build();
+        try (Contestant locks = new NewNames(JedisRedlock.connect(redis, RedlockOptions.defaults()));
+                Contestant repository = new NewKeys(addresses)) {
+            List<Runner> runners = Runner.of(List.of(locks, repository), callers, Duration.ofMillis(400));
+            return Runner.compete(nodes, runners, scale.pick(5, 15)).stream()
+                    .map(row -> row.with("callers", callers))
+                    .toList();
         }
     }
 
