@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.balance;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.engine.Counters;
 import java.time.Duration;
 import java.util.BitSet;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.camel.CamelContext;
@@ -28,6 +28,10 @@ public final class Balancer {
 
     private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
     private static final Duration PERIOD = Duration.ofMillis(250);
+
+    /** Each election reports its own changes. A plan for each of them would keep the timer thread from extending leases. */
+    private static final Duration GATHERING = Duration.ofMillis(50);
+
     private static final int MAX_WEIGHT = 1_000;
 
     private final CamelEngine engine;
@@ -35,7 +39,7 @@ public final class Balancer {
     private final int weight;
     private final Collection<? extends BalancedElection> all;
     private final StopWatch clock = new StopWatch();
-    private final CoalescingTask task = new CoalescingTask("balance the namespaces", this::balance);
+    private final AtomicBoolean isWoken = new AtomicBoolean();
 
     private volatile Map<String, Integer> shares = Map.of();
     private @Nullable Group group;
@@ -60,12 +64,14 @@ public final class Balancer {
     }
 
     public void start() {
-        engine.repeat(PERIOD, "balance the namespaces", this::wake);
+        engine.repeat(PERIOD, "balance the namespaces", this::balance);
     }
 
     /** Makes the balancer look at the elections again without waiting for its period. */
     public void wake() {
-        task.signal(engine.timers());
+        if (isWoken.compareAndSet(false, true)) {
+            engine.schedule(GATHERING, this::balance);
+        }
     }
 
     /** Returns how many namespaces each member of the group should lead. */
@@ -78,6 +84,7 @@ public final class Balancer {
     }
 
     private void balance() {
+        isWoken.set(false);
         if (group == null && !context.isStarted()) {
             return; // routes are still adding their namespaces
         }
