@@ -50,8 +50,8 @@
     <!-- With -Dtest=NAME -am, most modules have no test of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <!-- The JVMs that share the integration tests of a module. The tests mostly wait, so these may outnumber the cores. -->
-    <it.forks>3</it.forks>
+    <!-- The JVMs that share the integration tests of a module. -->
+    <it.forks>1</it.forks>
     <!-- In a short run, the optimizing compiler only takes a core from the tests. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
     <!-- -Dslow adds the tests with this tag. -->

@@ -13,6 +13,11 @@
   <name>camel-redlock: jedis</name>
   <description>One Redis node, spoken to over Jedis</description>
 
+  <properties>
+    <!-- These tests mostly wait for leases to expire. -->
+    <it.forks>3</it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.camelredlock</groupId>
@@ -64,6 +69,15 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>info</org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
