@@ -51,6 +51,10 @@ final class OptionsTest {
             Map.entry("lazyStartProducer", "true"),
             Map.entry("exchangePattern", "InOut")));
 
+    /** These options exclude some of the above, and each other. */
+    private static final List<Map<String, String>> RECIPES =
+            List.of(Map.of("permits", "5"), Map.of("operation", "oncePerTick", "period", "60000"));
+
     /** A value other than the default for each option of the component that does not take a bean. */
     private static Map<String, String> componentOptions() throws Exception {
         Map<String, String> values = new TreeMap<>();
@@ -78,19 +82,28 @@ final class OptionsTest {
 
         endpoint.keySet().removeIf(name -> name.equals("resource") || name.equals("exceptionHandler"));
 
-        assertThat(endpoint.keySet()).containsExactlyInAnyOrderElementsOf(ENDPOINT.keySet());
+        Map<String, String> all = new TreeMap<>(ENDPOINT);
+        RECIPES.forEach(all::putAll);
 
-        endpoint.forEach(
-                (name, option) -> assertThat(ENDPOINT.get(name)).as(name).isNotEqualTo(option.get("defaultValue")));
+        assertThat(endpoint.keySet()).containsExactlyInAnyOrderElementsOf(all.keySet());
+
+        endpoint.forEach((name, option) -> assertThat(all.get(name)).as(name).isNotEqualTo(option.get("defaultValue")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"java", "xml", "yaml"})
     void endpointOptionsAreReadBack(String dsl) throws Exception {
+        assertReadBack(dsl, ENDPOINT);
+        for (Map<String, String> recipe : RECIPES) {
+            assertReadBack(dsl, recipe);
+        }
+    }
+
+    private static void assertReadBack(String dsl, Map<String, String> options) throws Exception {
         try (DefaultCamelContext context = new DefaultCamelContext()) {
             RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
             component.getConfiguration().setNodes(dead(1));
-            addRoute(dsl, context);
+            addRoute(dsl, options, context);
             context.start();
 
             RedlockEndpoint endpoint = context.getEndpoints().stream()
@@ -99,14 +112,14 @@ final class OptionsTest {
                     .findFirst()
                     .orElseThrow();
             assertThat(endpoint.getResource()).isEqualTo("orders");
-            ENDPOINT.forEach((name, value) -> assertThat(read(context, endpoint, "redlock-endpoint", name))
+            options.forEach((name, value) -> assertThat(read(context, endpoint, "redlock-endpoint", name))
                     .as(name)
                     .isEqualTo(value));
         }
     }
 
-    private static void addRoute(String dsl, CamelContext context) throws Exception {
-        String query = ENDPOINT.entrySet().stream()
+    private static void addRoute(String dsl, Map<String, String> options, CamelContext context) throws Exception {
+        String query = options.entrySet().stream()
                 .map(option -> option.getKey() + "=" + option.getValue())
                 .collect(Collectors.joining("&"));
         if (dsl.equals("java")) {
@@ -117,7 +130,7 @@ final class OptionsTest {
                 }
             });
         } else {
-            String text = dsl.equals("xml") ? xml(query) : yaml();
+            String text = dsl.equals("xml") ? xml(query) : yaml(options);
             PluginHelper.getRoutesLoader(context).loadRoutes(ResourceHelper.fromString("options." + dsl, text));
         }
     }
@@ -127,8 +140,8 @@ final class OptionsTest {
                 + "'/></route>";
     }
 
-    private static String yaml() {
-        String parameters = ENDPOINT.entrySet().stream()
+    private static String yaml(Map<String, String> options) {
+        String parameters = options.entrySet().stream()
                 .map(option -> "            " + option.getKey() + ": \"" + option.getValue() + "\"\n")
                 .collect(Collectors.joining());
         return """

@@ -125,6 +125,10 @@ final class TakeoverWaitIT {
         MBeanServer server =
                 context.getManagementStrategy().getManagementAgent().getMBeanServer();
         ObjectName engines = new ObjectName("*:context=" + context.getName() + ",type=redlock,*");
-        return server.getAttribute(server.queryNames(engines, null).iterator().next(), name);
+        ObjectName engine = server.queryNames(engines, null).stream()
+                .filter(bean -> bean.getKeyProperty("locks") == null)
+                .findFirst()
+                .orElseThrow();
+        return server.getAttribute(engine, name);
     }
 }

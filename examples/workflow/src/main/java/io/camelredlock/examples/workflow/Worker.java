@@ -39,6 +39,8 @@ final class Worker {
     private static RedlockComponent redlock(Servers.Addresses servers) {
         RedlockComponent redlock = new RedlockComponent();
         redlock.getConfiguration().setNodes(servers.redis());
+        redlock.getConfiguration().setTtl(WorkflowExample.TTL.toMillis());
+        redlock.getConfiguration().setMaxTtl(WorkflowExample.MAX_TTL.toMillis());
         return redlock;
     }
 

@@ -3,6 +3,7 @@ package io.camelredlock.examples.workflow;
 
 import io.camelredlock.testkit.JvmProcess;
 import jakarta.jms.JMSContext;
+import java.time.Duration;
 import java.util.List;
 import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 
@@ -14,6 +15,12 @@ import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
  * long that it loses the lock; exit status 0 then means that the database refused its late write.
  */
 public final class WorkflowExample {
+
+    /** The lock of a crashed or frozen holder expires after this time. */
+    static final Duration TTL = Duration.ofSeconds(4);
+
+    /** The longest time that a hand-over may take. */
+    static final Duration MAX_TTL = Duration.ofSeconds(20);
 
     private static final int ORDERS = 5;
 
