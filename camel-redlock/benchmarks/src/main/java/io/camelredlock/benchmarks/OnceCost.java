@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What the idempotent repository's {@code add} and {@code confirm} cost beside an acquire and a release, by turns on the same nodes.
+ * Compares the idempotent repository's {@code add} and {@code confirm} with an acquire and a release, by turns on the same nodes.
  * The base locks a new name each time, as the repository does. Many callers come first, so that the compiler has finished when one
  * caller's time is taken.
  */

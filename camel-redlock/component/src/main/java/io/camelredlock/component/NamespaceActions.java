@@ -6,7 +6,7 @@ import io.camelredlock.component.internal.monitor.ActionLog;
 import io.camelredlock.component.internal.monitor.SafeText;
 import java.time.Duration;
 
-/** What an operator can do to this member's part in one election. Each action returns a sentence for the operator. */
+/** Lets an operator change this member's part in one election. Each action returns a sentence for the operator. */
 record NamespaceActions(NamespaceElection election, ActionLog log) {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);

@@ -14,7 +14,7 @@ import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator can see and do in a context, for management endpoints. It checks no permissions, and logs each action.
+ * Lets an operator see and act on a context, for management endpoints. It checks no permissions, and logs each action.
  * The maps hold only text, numbers, booleans, lists and maps, so they can be written as JSON.
  *
  * <p>The methods throw {@link IllegalArgumentException} for bad input, {@link IllegalStateException} if they refuse a

@@ -4,7 +4,7 @@ package io.camelredlock.core;
 import java.util.List;
 
 /**
- * What a command with {@link Verb#MARK} does (S-W). Only an implementation of {@link Node} needs this. Each action
+ * The action of a command with {@link Verb#MARK} (S-W). Only an implementation of {@link Node} needs this. Each action
  * answers OK with the number that the mark had before, or without a number if there was no mark.
  */
 public enum MarkAction {

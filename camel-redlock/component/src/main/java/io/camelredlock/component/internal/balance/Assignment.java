@@ -4,7 +4,7 @@ package io.camelredlock.component.internal.balance;
 import java.util.Optional;
 
 /**
- * What a member does in the election of one namespace.
+ * The role of a member in the election of one namespace.
  *
  * @param leader the member of the group that says it leads. While there is one, this member sends nothing for the
  *     namespace.

@@ -4,7 +4,7 @@ package io.camelredlock.component.internal.balance;
 import java.util.BitSet;
 
 /**
- * What one member tells its group. A bit stands for the namespace at that position in the group's sorted list. Nobody
+ * One member's report to its group. A bit stands for the namespace at that position in the group's sorted list. Nobody
  * changes the sets.
  *
  * @param declines the namespaces for which the member cannot compete, for example because an operator disabled them

@@ -13,7 +13,7 @@ import java.util.Set;
 final class Planner {
 
     /**
-     * What the member does next.
+     * The member's next step.
      *
      * @param compete the namespaces that it keeps or competes for
      * @param stuck whether it keeps its surplus, because nobody took what it gave up

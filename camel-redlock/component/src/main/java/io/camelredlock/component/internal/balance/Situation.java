@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What one member knows about its group. What it knows about the others may be out of date.
+ * One member's view of its group. Its view of the others may be out of date.
  *
  * @param namespaces the number of namespaces
  * @param observed the leaders that this member has seen in the elections, who need not belong to the group

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 /** Counts what the features on top of one engine do, for its meters. Thread-safe. */
 public final class Counters {
 
-    /** What is counted. Each event belongs to a name: that of a schedule, a repository or a namespace. */
+    /** The counted events. Each event belongs to a name: that of a schedule, a repository or a namespace. */
     public enum Event {
         TICK_RAN,
         TICK_FAILED,

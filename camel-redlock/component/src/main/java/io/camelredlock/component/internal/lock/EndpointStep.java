@@ -5,7 +5,7 @@ import io.camelredlock.component.LockNotHeldException;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 
-/** What a producer does with an exchange: an operation on a lock, or a recipe that builds on those. */
+/** A producer's work on an exchange: an operation on a lock, or a recipe that builds on those. */
 @FunctionalInterface
 public interface EndpointStep {
 

@@ -7,7 +7,7 @@ import org.apache.camel.Exchange;
 import org.apache.camel.support.ExchangeHelper;
 
 /**
- * What an exchange holds a lease for.
+ * The purpose of an exchange's lease.
  *
  * @param names the names by which later steps find the lease
  * @param ending runs when the exchange completes, before the lease is released

@@ -12,7 +12,7 @@ import org.apache.camel.util.StringHelper;
 /** Explains a name that is no option. It never sees the value, which may be a misplaced password. Stateless. */
 final class UnknownOption {
 
-    /** What other Redis clients call these options. */
+    /** Other Redis clients use these names for the options. */
     private static final Map<String, String> SYNONYMS = Map.of(
             "(redis)?(hosts?|hostname|port|urls?|uris?|address|addresses|servers?|endpoints?)", "nodes",
             "(ssl|tls)(enabled)?|(sentinel|cluster)(master|nodes)", "nodes",

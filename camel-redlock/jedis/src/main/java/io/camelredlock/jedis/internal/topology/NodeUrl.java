@@ -31,7 +31,7 @@ final class NodeUrl {
     /** Address, database, query and the name of the Sentinels' master. */
     private static final Pattern PART = Pattern.compile("([^/?#]*)(?:/(\\d{1,9}))?/?(?:\\?([^#]*))?(#.*)?");
 
-    /** What precedes the {@code @} may just as well be an address that a path or further addresses follow. */
+    /** The text before the {@code @} may just as well be an address that a path or further addresses follow. */
     private static final Pattern AMBIGUOUS = Pattern.compile("(?s)(\\[.*]|[^:,/?#]+)(:\\d+)?[,/?#].*|.*@[^@]*:\\d+,.*");
 
     private final String option;
