@@ -113,11 +113,9 @@ final class Extender {
         schedule.afterFailure(this::extendNow);
     }
 
+    /** The round gets its ttl when it begins, because a round before it may move the deadline. */
     private void extendNow() {
-        Duration ttl = schedule.ttl();
-        if (!lease.hasEnded() && ttl.toMillis() > lease.validity().drift().toMillis()) {
-            enqueue(new Queued(Verb.EXTEND, ttl, null));
-        }
+        enqueue(new Queued(Verb.EXTEND, null, null));
     }
 
     private void repair() {
@@ -152,9 +150,12 @@ final class Extender {
             round.fail(lease::lostException);
             return;
         }
+        Duration ttl = round.ttl() == null ? schedule.ttl() : round.ttl();
+        if (round.result() == null && ttl.toMillis() <= lease.validity().drift().toMillis()) {
+            return; // maxHold is used up, or the lease is about to expire
+        }
         hasExtended = true;
         schedule.cancel();
-        Duration ttl = round.ttl() == null ? schedule.ttl() : round.ttl();
         new ExtensionRound(nodes, lease, result -> finish(round, result), this::repair).begin(round.verb(), ttl);
         busy = true; // set last, because only a round that has started is sure to end
     }

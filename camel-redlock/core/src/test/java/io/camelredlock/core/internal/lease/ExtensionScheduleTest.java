@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The timing of automatic extensions and of the expiry. */
 class ExtensionScheduleTest {
@@ -62,6 +64,20 @@ class ExtensionScheduleTest {
         cluster.pass(SHORT.multipliedBy(20));
 
         assertThat(lost).isEmpty();
+    }
+
+    /** The third grant arrives during the holder's round, so the engine queues a round of its own behind it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueuedRoundOfTheEngineKeepsTheDeadlineThatTheHolderWasGiven(boolean autoExtend) {
+        member.links().forEach(link -> link.delay(Duration.ofMillis(30)));
+        member.link(2).delay(Duration.ofMillis(35));
+        Lease lease = acquire(request().ttl(SHORT).autoExtend(autoExtend));
+
+        Duration promised = cluster.await(lease.extendAsync(Duration.ofSeconds(8)));
+        cluster.pass(MOMENT);
+
+        assertThat(lease.remaining()).isGreaterThanOrEqualTo(promised.minus(MOMENT));
     }
 
     @Test
