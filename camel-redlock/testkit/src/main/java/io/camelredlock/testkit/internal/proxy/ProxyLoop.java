@@ -27,6 +27,9 @@ public final class ProxyLoop implements Runnable {
 
     private static final long SHORTEST_SELECT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /** The loop reads nothing while it is parked, and the delay of new bytes begins only when it reads them. */
+    private static final long LONGEST_PARK_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
+
     private final ProxyFaults faults = new ProxyFaults();
     private final ProxyTraffic traffic = new ProxyTraffic();
     private final Selector selector;
@@ -157,7 +160,7 @@ public final class ProxyLoop implements Runnable {
         if (waitNanos >= SHORTEST_SELECT_NANOS) {
             selector.select(this::ready, waitNanos == Long.MAX_VALUE ? 0 : TimeUnit.NANOSECONDS.toMillis(waitNanos));
         } else {
-            LockSupport.parkNanos(waitNanos); // a selector would sleep too long
+            LockSupport.parkNanos(Math.min(waitNanos, LONGEST_PARK_NANOS)); // a selector would sleep too long
             selector.selectNow(this::ready); // releases the channels that a task closed
         }
         connections.removeIf(connection -> !connection.isOpen());
