@@ -13,10 +13,12 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.resps.ScanResult;
+import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * The time and the memory that a million finished UUID keys take on one node, in five equal laps. The last row shows the node three
- * hours later: the benchmark deletes the keys that would have expired by then, which are the meta hashes.
+ * The time and the memory that a million finished UUID keys take on one node, in five equal laps. The next row shows the node three
+ * hours later: the benchmark deletes the keys that would have expired by then, which are the meta hashes. Redis keeps its hash tables at
+ * the size of the peak, so the last row reloads the data. That gives the tables of a node whose keys came over several days.
  */
 final class ManyMarks {
 
@@ -44,6 +46,8 @@ final class ManyMarks {
             }
             deleteWhatExpiresSoon(nodes.get(0));
             report.add(marks.memory("3 h later", LAPS * lapKeys));
+            nodes.get(0).ask(jedis -> jedis.sendBlockingCommand(() -> SafeEncoder.encode("DEBUG"), "RELOAD"));
+            report.add(marks.memory("without a peak", LAPS * lapKeys));
         }
         report.print();
     }

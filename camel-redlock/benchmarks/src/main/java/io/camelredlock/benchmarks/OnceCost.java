@@ -21,7 +21,8 @@ import java.util.List;
  */
 final class OnceCost {
 
-    private static final Duration EACH_WAY = Duration.ofNanos(250_000);
+    /** A Redis in the same zone, and one in the next zone. */
+    private static final List<Duration> ROUND_TRIPS = List.of(Duration.ofNanos(500_000), Duration.ofMillis(2));
 
     private OnceCost() {}
 
@@ -35,13 +36,20 @@ final class OnceCost {
                             .forEach(row -> report.add(row.with("link", "none")));
                 }
             }
-            try (RedisNodes nodes = RedisNodes.start(count);
-                    NodeLinks links = nodes.links()) {
-                links.delay(EACH_WAY);
-                compete(nodes, links.addresses(), 1, scale).forEach(row -> report.add(row.with("link", "0.5 ms")));
+            for (Duration roundTrip : ROUND_TRIPS) {
+                String link = roundTrip.toNanos() / 1e6 + " ms";
+                overLinks(count, roundTrip, scale).forEach(row -> report.add(row.with("link", link)));
             }
         }
         report.print();
+    }
+
+    private static List<Row> overLinks(int count, Duration roundTrip, Scale scale) throws Exception {
+        try (RedisNodes nodes = RedisNodes.start(count);
+                NodeLinks links = nodes.links()) {
+            links.delay(roundTrip.dividedBy(2));
+            return compete(nodes, links.addresses(), 1, scale);
+        }
     }
 
     private static List<Row> compete(RedisNodes nodes, String addresses, int callers, Scale scale) throws Exception {

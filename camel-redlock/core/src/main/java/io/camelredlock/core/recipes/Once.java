@@ -128,7 +128,7 @@ public final class Once {
             }
             // A pause has outlasted the lease. No work has started, so the caller need not know.
             Loss loss = lease.loss().orElseThrow();
-            lease.releaseAsync();
+            releaseInBackground(lease);
             if (grant == MAX_GRANTS) {
                 throw new LeaseLostException(lease.resources(), loss);
             }
@@ -166,9 +166,14 @@ public final class Once {
             return claim;
         } finally {
             if (claim.isEmpty()) {
-                lease.releaseAsync();
+                releaseInBackground(lease);
             }
         }
+    }
+
+    /** Nobody waits for the result, so it needs no thread of the callback executor. */
+    private static void releaseInBackground(Lease lease) {
+        lease.releaseAsync(Runnable::run);
     }
 
     /**
@@ -233,7 +238,7 @@ public final class Once {
                 return false;
             } finally {
                 finished = true;
-                lease.releaseAsync();
+                releaseInBackground(lease);
             }
         }
 
