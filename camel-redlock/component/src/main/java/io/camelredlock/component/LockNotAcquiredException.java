@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.monitor.SafeText;
 import java.util.List;
 import java.util.Optional;
 import org.apache.camel.CamelException;
@@ -24,18 +24,17 @@ public final class LockNotAcquiredException extends CamelException {
 
     /** Creates the exception with the id of the member that holds the lock, if the nodes named one. */
     public LockNotAcquiredException(List<String> resources, Optional<String> exchange, Optional<String> member) {
-        super(ResourceNames.printable(
-                "lock " + resources + " not acquired: another holder kept it for the whole timeout"
-                        + exchange.map(known -> ", now " + known).orElse("")
-                        + member.map(id -> ". The holder is member " + id).orElse("")
-                        + ADVICE));
+        super(SafeText.line("lock " + resources + " not acquired: another holder kept it for the whole timeout"
+                + exchange.map(known -> ", now " + known).orElse("")
+                + member.map(id -> ". The holder is member " + id).orElse("")
+                + ADVICE));
         this.resources = List.copyOf(resources);
         this.member = member.orElse(null);
     }
 
     /** Creates the exception for a name whose permits were all taken. */
     public LockNotAcquiredException(String resource, int permits) {
-        super(ResourceNames.printable("no permit of [" + resource + "] acquired: other holders kept all " + permits
+        super(SafeText.line("no permit of [" + resource + "] acquired: other holders kept all " + permits
                 + " permits for the whole timeout" + ADVICE));
         this.resources = List.of(resource);
         this.member = null;

@@ -19,7 +19,7 @@ final class LockHolderIT extends OneLockContext {
                 .getException();
 
         assertThat(failure)
-                .hasMessageContainingAll("member " + locks.otherId(), "[two\\u000alines]")
+                .hasMessageContainingAll("member " + locks.otherId(), "[two\\nlines]")
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.holder()).contains(locks.otherId()));

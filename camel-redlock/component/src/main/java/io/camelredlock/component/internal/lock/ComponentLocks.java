@@ -5,6 +5,7 @@ import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.lock.ExchangeLock.Terms;
+import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
@@ -208,9 +209,7 @@ public final class ComponentLocks {
                 .map(lock -> lock.lease().resources())
                 .toList();
         if (!inUse.isEmpty()) {
-            LOG.warn(
-                    "The component stopped while locks {} were in use; they are left to expire",
-                    ResourceNames.printable(inUse));
+            LOG.warn("The component stopped while locks {} were in use; they are left to expire", SafeText.line(inUse));
         }
         held.values().forEach(ExchangeLock::abandon);
         held.clear();

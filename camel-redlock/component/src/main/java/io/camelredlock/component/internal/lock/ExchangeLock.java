@@ -5,6 +5,7 @@ import io.camelredlock.component.OnLost;
 import io.camelredlock.component.RedlockScope;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.lock.LockEntries.LockEntry;
+import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
@@ -157,10 +158,10 @@ final class ExchangeLock {
         if (failure != null) {
             LOG.warn(
                     "Lock {} could not be released and will expire: {}",
-                    ResourceNames.printable(lease.resources()),
+                    SafeText.line(lease.resources()),
                     failure.getMessage());
         } else if (!isLossLogged && (result == Release.EXPIRED || result == Release.TAKEN_OVER)) {
-            LOG.warn("Lock {} was lost before it was released: {}", ResourceNames.printable(lease.resources()), result);
+            LOG.warn("Lock {} was lost before it was released: {}", SafeText.line(lease.resources()), result);
         }
     }
 

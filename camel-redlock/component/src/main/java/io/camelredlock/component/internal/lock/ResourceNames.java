@@ -14,16 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Extracts the names of resources from URIs, headers and expressions. Only names in a URI are decoded. */
 public final class ResourceNames {
 
-    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
-
     private ResourceNames() {}
-
-    /** Escapes line breaks and other invisible characters, so that a name cannot forge a log line. */
-    public static String printable(Object names) {
-        return INVISIBLE
-                .matcher(names.toString())
-                .replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)));
-    }
 
     /** Returns the resource of an endpoint URI, with {@code %xx} decoded as UTF-8. */
     public static String ofUri(String uri) {

@@ -18,8 +18,8 @@ public final class SafeText {
     }
 
     /** Escapes control characters, invisible characters and angle brackets. */
-    public static String line(String text) {
-        return UNSAFE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(escaped(found.group())));
+    public static String line(Object text) {
+        return UNSAFE.matcher(text.toString()).replaceAll(found -> Matcher.quoteReplacement(escaped(found.group())));
     }
 
     private static String escaped(String character) {

@@ -4,7 +4,7 @@ package io.camelredlock.component.internal.recipe;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.component.internal.engine.Counters.Event;
-import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Marks;
@@ -137,7 +137,7 @@ final class Tick {
 
     /** Marks the tick although its work threw: the route's error handler has had its say. */
     void fail(String reason) {
-        LOG.warn("The {} failed, and no member will run it again: {}", this, ResourceNames.printable(reason));
+        LOG.warn("The {} failed, and no member will run it again: {}", this, SafeText.line(reason));
         mark();
         counters.count(Event.TICK_FAILED, name());
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.recipe;
 
-import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.monitor.SafeText;
 import java.time.Instant;
 import org.apache.camel.Message;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class TickTime {
                 ? Long.valueOf(instant.toEpochMilli())
                 : message.getExchange().getContext().getTypeConverter().tryConvertTo(Long.class, header);
         if (time == null || time < 0) {
-            throw new IllegalArgumentException(ResourceNames.printable("oncePerTick cannot tell the tick of '" + name
+            throw new IllegalArgumentException(SafeText.line("oncePerTick cannot tell the tick of '" + name
                     + "': the header " + HEADER + (header == null ? " is missing" : " is no time, but " + header)
                     + ". Only quartz: and cron: on Quartz set it. " + TickSources.ADVICE));
         }
