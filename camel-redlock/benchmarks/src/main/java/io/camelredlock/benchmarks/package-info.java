@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the engine costs, alone and beside its peers. */
+/** Measures the engine, alone and beside its peers. */
 @NullMarked
 package io.camelredlock.benchmarks;
 

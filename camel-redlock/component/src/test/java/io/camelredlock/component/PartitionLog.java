@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What {@link PartitionJvm}s have printed, on the machine's monotonic clock. Thread-safe. */
+/** The lines that {@link PartitionJvm}s have printed, on the machine's monotonic clock. Thread-safe. */
 final class PartitionLog {
 
     private record Entry(String member, String what, String namespace, long nanos) {}

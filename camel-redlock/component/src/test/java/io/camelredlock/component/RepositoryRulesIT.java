@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the repository refuses or warns of when a route starts. */
+/** The repository refuses a route that cannot work, and warns of a risky one. */
 @Isolated("reads the log")
 final class RepositoryRulesIT {
 

@@ -203,7 +203,7 @@ public final class Interleavings {
         return choices.get(chosen);
     }
 
-    /** Who can go on: who is amid a task first, then those after it, then those before. */
+    /** The threads that can run: first the one inside a task, then those after it, then those before it. */
     private List<Actor> inTurn(@Nullable Actor from) {
         List<Actor> turn = new ArrayList<>(actors.values());
         int here = turn.indexOf(from);

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 final class Faults {
 
     /**
-     * What may happen.
+     * The faults that may happen.
      *
      * @param takeover in which no fault may be outside its promise
      * @param forget whether data is lost

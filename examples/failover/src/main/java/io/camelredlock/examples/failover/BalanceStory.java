@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** Members join, die and stop. After each step, the remaining members must run equal shares of the twelve partitions. */
 final class BalanceStory implements AutoCloseable {
 
-    /** What happened and when, how many partitions moved, and the resulting shares. */
+    /** One event with its time, how many partitions moved, and the resulting shares. */
     record Step(String label, long nanos, int moves, String shares) {}
 
     /** How long the members work after each step, so that the picture shows the shares. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Who worked on which partition and when, according to the ledgers of the {@link PartitionMember}s. */
+/** The work of each member on each partition, according to the ledgers of the {@link PartitionMember}s. */
 record PartitionLedgers(List<List<Tick>> ledgers) {
 
     static final int COUNT = 12;

@@ -21,7 +21,7 @@ import org.apache.camel.spi.CamelEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all namespaces of one cluster service share: the engine, its monitor, and the membership in the cluster.
+ * The parts that all namespaces of one cluster service share: the engine, its monitor, and the membership in the cluster.
  * Thread-safe.
  */
 public final class LocalMember {

@@ -36,7 +36,7 @@ public record EngineState(
         return new EngineState(member, false, Map.of(), Optional.empty(), 0);
     }
 
-    /** What happened, and which option shortens the wait; empty if no wait is due. */
+    /** The cause of the wait and the option that shortens it; empty if no wait is due. */
     public String waitMessage() {
         return takeoverWait.map(TakeoverDelay::message).orElse("");
     }

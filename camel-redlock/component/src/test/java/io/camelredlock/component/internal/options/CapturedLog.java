@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** What the JVM logs during one test. The test's class must be {@code @Isolated}. */
+/** Collects the log of the JVM during one test. The test's class must be {@code @Isolated}. */
 final class CapturedLog implements BeforeEachCallback, AfterEachCallback {
 
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();

@@ -47,7 +47,7 @@ final class UnknownOptionTest {
                 .startsWith(typed + " is not an option. The nearest option is " + nearest);
     }
 
-    /** Who refuses the property depends on the release of Camel, so the advice is in the log or in the exception. */
+    /** The release of Camel decides which class refuses the property, so the advice is in the log or in the exception. */
     @ParameterizedTest
     @ValueSource(strings = {"camel.cluster.redlock.", "camel.component.redlock."})
     @Tag("after-camel-4.14")

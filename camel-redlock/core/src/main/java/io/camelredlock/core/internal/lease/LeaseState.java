@@ -46,7 +46,7 @@ public final class LeaseState {
     private volatile boolean reachedMaxHold;
     private volatile Runnable beforeMove = () -> {};
 
-    /** What a quorum granted. */
+    /** The grant of a quorum. */
     public record Grant(
             LeaseRequest request, List<Long> fences, LeaseCopies copies, Validity validity, long deadline) {}
 

@@ -92,7 +92,7 @@ final class ClockHistory {
         // If the end is unknown, the key may have expired just now, and a step may have been the last of several.
         boolean isUnknown = endMillis < 0;
         long agoMillis = isUnknown ? 0 : grant.nodeMillis() - endMillis;
-        // Whoever held before a step has stopped the longest hold after it, however large the step was.
+        // A holder from before a step stops within the longest hold after it, however large the step was.
         GrantTrust byStep = afterStep
                 .at(grant.sentNanos())
                 .orWorse(judgeEnd(agoMillis, beyondTolerance(riseSinceStep.nanos()), grant));

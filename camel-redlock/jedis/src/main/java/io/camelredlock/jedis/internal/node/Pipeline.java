@@ -43,13 +43,13 @@ public final class Pipeline {
     record Refusal(Command command, ErrorReply error) {}
 
     /**
-     * What the replies to one write have shown.
+     * The result of one write.
      *
      * @param refusal the error reply with the widest consequences, if there was one
      */
     record Result(int commands, long tookNanos, @Nullable Refusal refusal, boolean hasGranted) {}
 
-    /** What one write sent: a script call for each group. */
+    /** One write, with a script call for each group. */
     private record Write(List<Entry> entries, List<List<Entry>> groups, boolean hasInfo, boolean byHash) {}
 
     private final NodeConnection connection;

@@ -14,7 +14,7 @@ import java.util.List;
 /** How one verb runs on Redis: its Lua, its arguments and its reply. {@code batch.lua} describes what all have in common. Immutable. */
 abstract class VerbScript {
 
-    /** What a script reads besides the keys of its resources. Each includes the ones before it. */
+    /** The keys that a script reads besides those of its resources. Each includes the ones before it. */
     enum Reads {
         NOTHING,
         CONFIG,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class AddressHistory {
 
     /**
-     * What a master shows to a new connection.
+     * The state of a master, as a new connection sees it.
      *
      * @param runId identifies its process
      * @param marker the marker of its data; empty if it has no valid one

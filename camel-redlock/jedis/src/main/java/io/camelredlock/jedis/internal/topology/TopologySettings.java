@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * What the locators of one engine share.
+ * The settings that the locators of one engine share.
  *
  * @param jedis the options of the connections
  * @param engine the options from which the periods follow

@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** What Sentinel groups and a Redis Cluster have in common: pairs of servers, and witnesses that name the master of each pair. */
+/** The common parts of Sentinel groups and a Redis Cluster: pairs of servers, and witnesses that name the master of each pair. */
 public abstract class Shards implements Replication, AutoCloseable {
 
     /** Name and password of the ACL user of replicas and Sentinels. Revoking its commands cuts them off and spares the clients. */
