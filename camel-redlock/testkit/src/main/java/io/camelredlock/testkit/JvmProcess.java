@@ -31,6 +31,12 @@ public final class JvmProcess implements AutoCloseable {
 
     private static final Duration READERS_END = Duration.ofSeconds(5);
 
+    /** A JVM prints its own warnings to standard output by default, where the parent would take them for lines of the program. */
+    private static final List<String> WARNINGS_TO_STDERR = List.of("-Xlog:disable", "-Xlog:all=warning:stderr");
+
+    /** A killed JVM leaves its file of counters behind, and JVMs that start together warn when they meet at such files. */
+    private static final String NO_COUNTER_FILE = "-XX:+PerfDisableSharedMem";
+
     private final Process process;
     private final String name;
     private final Path folder;
@@ -203,7 +209,8 @@ public final class JvmProcess implements AutoCloseable {
             Path file = folder.resolve("arguments");
             Files.writeString(file, "-cp\n" + quoted(classPath) + "\n");
             String java = ProcessHandle.current().info().command().orElseThrow();
-            List<String> command = new ArrayList<>(List.of(java, "@" + file));
+            List<String> command = new ArrayList<>(List.of(java, "@" + file, NO_COUNTER_FILE));
+            command.addAll(WARNINGS_TO_STDERR);
             command.addAll(jvmOptions);
             command.add(mainClass);
             command.addAll(arguments);

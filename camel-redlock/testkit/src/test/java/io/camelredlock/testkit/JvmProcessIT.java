@@ -47,6 +47,22 @@ class JvmProcessIT {
     }
 
     @Test
+    void aWarningOfTheJvmItselfIsNoLineOfTheProgram() {
+        List<String> output = new CopyOnWriteArrayList<>();
+        try (JvmProcess warned = JvmProcess.of(EchoJvm.class)
+                .jvmOptions("-Xlog:gc+jni+os") // The JVM warns that no message has these three tags.
+                .onLine(output::add)
+                .onErrorLine(errorLines::add)
+                .start()) {
+            warned.send("exit 0");
+            assertThat(warned.awaitExit(SOON)).hasValue(0);
+        }
+
+        assertThat(output).first().asString().startsWith("hello");
+        assertThat(errorLines).anyMatch(line -> line.contains("[warning]"));
+    }
+
+    @Test
     void aFrozenJvmHearsOnlyWhenThawed() {
         jvm.freeze();
         jvm.send("question");
