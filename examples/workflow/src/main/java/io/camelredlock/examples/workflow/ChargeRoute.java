@@ -6,10 +6,12 @@ import org.apache.camel.builder.RouteBuilder;
 /** The third step, in its own JVM. It adopts the lock from the message and hands it over again. */
 final class ChargeRoute extends RouteBuilder {
 
+    private final String queue;
     private final OrderTable orders;
     private final Runnable pause;
 
-    ChargeRoute(OrderTable orders, Runnable pause) {
+    ChargeRoute(String queue, OrderTable orders, Runnable pause) {
+        this.queue = queue;
         this.orders = orders;
         this.pause = pause;
     }
@@ -20,7 +22,7 @@ final class ChargeRoute extends RouteBuilder {
                 .handled(true)
                 .process(exchange -> System.out.println("REFUSED " + exchange.getProperty("CamelExceptionCaught")));
 
-        from("jms:charge")
+        from(queue)
                 .toD("redlock:order-${header.order}?operation=adopt")
                 .process(new WriteStep("charge", orders, pause))
                 .toD("redlock:order-${header.order}?operation=handover&handoverTtl=20s")

@@ -37,7 +37,7 @@ final class Servers implements AutoCloseable {
         this.database = database;
         this.addresses = new Addresses(
                 redis.addresses(),
-                "tcp://localhost:" + brokerPort + "?consumerWindowSize=0", // a frozen worker prefetches nothing
+                "tcp://localhost:" + brokerPort,
                 "jdbc:h2:tcp://localhost:" + database.getPort() + "/mem:workflow;DB_CLOSE_DELAY=-1");
     }
 

@@ -18,7 +18,7 @@ final class Worker {
 
     /**
      * Runs until its parent exits. The arguments are the part and the addresses of the {@link Servers}. The parts are
-     * {@code reserve}, {@code charge}, {@code ship} and {@code linger}, which charges but pauses before each write.
+     * {@code reserve}, {@code charge}, {@code ship} and {@code linger}, which charges only the first run and pauses before it writes.
      */
     public static void main(String[] arguments) throws Exception {
         Servers.Addresses servers = new Servers.Addresses(arguments[1], arguments[2], arguments[3]);
@@ -47,8 +47,9 @@ final class Worker {
     private static RouteBuilder routes(String part, OrderTable orders) {
         return switch (part) {
             case "reserve" -> new ReserveRoute(orders);
-            case "charge" -> new ChargeRoute(orders, () -> {});
-            case "linger" -> new ChargeRoute(orders, Worker::linger);
+            case "charge" -> new ChargeRoute("jms:charge", orders, () -> {});
+            // Without the selector, the broker may send the second run to this JVM while it is frozen.
+            case "linger" -> new ChargeRoute("jms:charge?selector=run='first'", orders, Worker::linger);
             case "ship" -> new ShipRoute(orders);
             default -> throw new IllegalArgumentException("no such part of the workflow: " + part);
         };

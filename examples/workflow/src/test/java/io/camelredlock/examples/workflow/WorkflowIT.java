@@ -17,11 +17,16 @@ class WorkflowIT {
 
     private static List<String> run(String mode) {
         List<String> lines = new CopyOnWriteArrayList<>();
+        List<String> errors = new CopyOnWriteArrayList<>();
         try (JvmProcess example = JvmProcess.of(WorkflowExample.class)
+                .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=error")
                 .arguments(mode)
                 .onLine(lines::add)
+                .onErrorLine(errors::add)
                 .start()) {
-            assertThat(example.awaitExit(LONGEST)).as("exit status; %s", lines).hasValue(0);
+            assertThat(example.awaitExit(LONGEST))
+                    .as("exit status; output %s; errors %s", lines, errors)
+                    .hasValue(0);
         }
         return lines;
     }
