@@ -16,8 +16,7 @@ import java.util.List;
 
 /**
  * Compares the idempotent repository's {@code add} and {@code confirm} with an acquire and a release, by turns on the same nodes.
- * The base locks a new name each time, as the repository does. Many callers come first, so that the compiler has finished when one
- * caller's time is taken.
+ * The base locks a new name each time, as the repository does.
  */
 final class OnceCost {
 
@@ -29,6 +28,7 @@ final class OnceCost {
     public static void main(String[] arguments) throws Exception {
         Scale scale = Scale.of(arguments);
         Report report = new Report("once-cost");
+        warmUp(scale);
         for (int count : List.of(1, 3)) {
             try (RedisNodes nodes = RedisNodes.start(count)) {
                 for (int callers : List.of(32, 1)) {
@@ -42,6 +42,15 @@ final class OnceCost {
             }
         }
         report.print();
+    }
+
+    /** Both contestants share a JVM, whose compiler would otherwise take one of two cores during the first rows. */
+    private static void warmUp(Scale scale) throws Exception {
+        try (RedisNodes nodes = RedisNodes.start(1)) {
+            for (int callers : List.of(32, 1, 32)) {
+                compete(nodes, nodes.addresses(), callers, scale);
+            }
+        }
     }
 
     private static List<Row> overLinks(int count, Duration roundTrip, Scale scale) throws Exception {

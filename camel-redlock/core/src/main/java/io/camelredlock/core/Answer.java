@@ -9,7 +9,8 @@ import java.util.List;
  * @param outcome the kind of answer
  * @param fences for GRANTED and OK, the fencing counter of each resource; otherwise empty, unless the {@link Verb} says so
  * @param present for HELD, the grant that blocks; for {@link Verb#FORCE}, the removed grant
- * @param reason for LOST, INELIGIBLE and FAILED, the cause, worded for operators; otherwise empty
+ * @param reason for LOST, INELIGIBLE and FAILED, the cause, worded for operators; for GRANTED, {@link #NEW} or
+ *     empty; otherwise empty
  * @param evidence the state of the node's data and clock
  * @param members for {@link Verb#STAND}, the registered members; otherwise empty
  */
@@ -24,6 +25,9 @@ public record Answer(
 
     /** The reason of a {@link #lost} answer when an operator removed it ({@link Redlock#forceRelease}). */
     public static final String FORCED = "forced";
+
+    /** The reason of a {@link #grantedNew} answer. */
+    public static final String NEW = "new";
 
     private static final Present NOBODY = new Present("", 0);
 
@@ -57,6 +61,14 @@ public record Answer(
     /** The node granted the resources, with these fencing counters. */
     public static Answer granted(List<Long> fences) {
         return new Answer(Outcome.GRANTED, fences, NOBODY, "", Evidence.NONE, List.of());
+    }
+
+    /**
+     * The node granted a key of work for which it had neither a mark nor a fencing counter (S-W7). A node that cannot tell
+     * answers {@link #granted}.
+     */
+    public static Answer grantedNew(List<Long> fences) {
+        return new Answer(Outcome.GRANTED, fences, NOBODY, NEW, Evidence.NONE, List.of());
     }
 
     /** The command succeeded, with these fencing counters. A release has none. */

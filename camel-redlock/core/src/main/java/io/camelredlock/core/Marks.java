@@ -3,6 +3,7 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.config.OptionRules;
+import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.mark.MarkNames;
 import io.camelredlock.core.internal.mark.MarkRounds;
@@ -46,6 +47,16 @@ public final class Marks {
     /** Creates a request for the lease that guards the work on a key, with the defaults of {@link Redlock#request}. */
     public LeaseRequest request(String key) {
         return LeaseRequest.of(rounds.nodes().options(), List.of(names.work(key)));
+    }
+
+    /**
+     * Returns whether the nodes had neither a mark nor an earlier lease for the key when they granted this lease. Its holder may
+     * then skip the {@link #read}. False proves nothing. This method asks no node.
+     *
+     * @param lease a lease that was acquired with {@link #request}
+     */
+    public boolean isNew(Lease lease) {
+        return lease instanceof HeldLease held && held.isNew();
     }
 
     /**

@@ -74,6 +74,19 @@ final class OnceIT {
     }
 
     @Test
+    void aNewKeyTakesThreeScriptCalls(RedisNodes nodes) throws Exception {
+        int keys = 200;
+        long before = nodes.get(0).calls("evalsha");
+        for (int key = 0; key < keys; key++) {
+            assertThat(a.run("key " + key, (lease, signal) -> "a")).contains("a");
+        }
+
+        assertThat((nodes.get(0).calls("evalsha") - before) / (double) keys)
+                .as("calls per key, periodic checks included")
+                .isBetween(2.9, 3.5);
+    }
+
+    @Test
     void workThatThrowsLeavesTheKeyFree() throws Exception {
         assertThatThrownBy(() -> a.run("7", (lease, signal) -> {
                     throw new IOException();
@@ -140,6 +153,7 @@ final class OnceIT {
 
     @Test
     void aLeaseThatEndsBeforeTheWorkStartsIsAcquiredAgain() throws Exception {
+        a.begin("7").orElseThrow().close(); // The key is no longer new, so the lease can end during the read.
         linksOfB.to(0).delay(Direction.REPLIES, Duration.ofMillis(250));
         FutureTask<Optional<Once.Claim>> beginning = new FutureTask<>(() -> b.begin("7"));
         new Thread(beginning).start();

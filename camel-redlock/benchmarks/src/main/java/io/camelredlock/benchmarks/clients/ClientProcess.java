@@ -64,6 +64,8 @@ public final class ClientProcess implements AutoCloseable {
         return new ClientProcess(
                 name,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xlog:disable",
+                "-Xlog:all=warning:stderr", // On standard output, a warning of the JVM would pass for a reply.
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                 "-cp",
                 name.equals(BASELINE) ? baselineClassPath() : System.getProperty("java.class.path"),

@@ -160,7 +160,7 @@ public final class Once {
     private Optional<Claim> unlessDone(String key, Lease lease, Duration wait) {
         Optional<Claim> claim = Optional.empty();
         try {
-            if (marks.timeout(wait).read(key).isEmpty()) {
+            if (marks.isNew(lease) || marks.timeout(wait).read(key).isEmpty()) {
                 claim = Optional.of(new Claim(key, lease));
             }
             return claim;

@@ -52,6 +52,11 @@ final class ModelMarks {
                 : OptionalLong.empty();
     }
 
+    /** Whether the key exists, even if its mark is forgotten or cleared. */
+    boolean exists(Resource key, long now) {
+        return stored(key, now).endMillis() >= now;
+    }
+
     long millisLeft(Resource key, long now) {
         return number(key, now).isPresent() ? stored(key, now).endMillis() - now : 0;
     }

@@ -45,7 +45,19 @@ final class MarkMutants {
                     "NodeHistories",
                     "riseNanos() >= WORK_HASH_NANOS",
                     "riseNanos() < 0",
-                    "WorkWaitTest#aStepThatExpiresTheHashOfWorkMakesTheNextWorkerWait"));
+                    "WorkWaitTest#aStepThatExpiresTheHashOfWorkMakesTheNextWorkerWait"),
+            new Mutation(
+                    "S-W7 one new grant decides",
+                    "Votes",
+                    "&& !Answer.NEW.equals(vote.answer().reason())) {\n                return false;",
+                    ") {\n                return Answer.NEW.equals(vote.answer().reason());",
+                    "NewWorkTest#oneNodeThatGrantedTheKeyBeforeMakesTheWorkerRead"),
+            new Mutation(
+                    "S-W7 a key stays new through a takeover wait",
+                    "AcquireAttempt",
+                    "wait == null && grants",
+                    "grants",
+                    "NewWorkTest#aWorkerThatFinishesDuringATakeoverWaitIsNotRepeated"));
 
     private MarkMutants() {}
 }

@@ -40,6 +40,7 @@ public final class HeldLease implements Lease {
     private final LeaseState state;
     private final Extender extender;
     private final Releaser releaser;
+    private volatile boolean isNew;
 
     /** The engine waits for the running {@code releases} when it closes. */
     HeldLease(NodeGroup nodes, UserCallbacks callbacks, InFlight releases, LeaseState.Grant grant) {
@@ -58,6 +59,15 @@ public final class HeldLease implements Lease {
     /** The kind of its resources. */
     public Resource.Space space() {
         return state.request().resources().get(0).space();
+    }
+
+    /** Whether this is the first lease on a key of work that has no mark (S-W7). */
+    public boolean isNew() {
+        return isNew;
+    }
+
+    public void setNew() {
+        isNew = true;
     }
 
     /** Starts to hold with these fencing tokens. */

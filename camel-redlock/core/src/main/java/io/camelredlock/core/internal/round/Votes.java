@@ -108,6 +108,18 @@ public final class Votes {
         return nodes;
     }
 
+    /** Whether every grant says that the key is {@link Answer#NEW} to its node. */
+    public boolean areAllGrantsNew() {
+        for (Vote vote : votes) {
+            if (vote != null
+                    && vote.kind() == Vote.Kind.GRANTED
+                    && !Answer.NEW.equals(vote.answer().reason())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The member that enough nodes name as the holder, or null. */
     public @Nullable String holder(Predicate<BitSet> enough) {
         for (Vote candidate : votes) {

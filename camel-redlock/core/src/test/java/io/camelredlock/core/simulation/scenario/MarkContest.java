@@ -15,7 +15,10 @@ import io.camelredlock.core.model.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /**
@@ -116,7 +119,14 @@ final class MarkContest {
 
     private void read(Worker process, Task task, Lease lease) {
         MarkReferee.Reading reading = referee.reading(task.key());
-        Guard.whenDone(process.marks().readAsync(task.key()), (found, failure) -> {
+        CompletionStage<OptionalLong> mark;
+        if (process.marks().isNew(lease) && lease.isValid()) {
+            referee.skipped();
+            mark = CompletableFuture.completedFuture(OptionalLong.empty());
+        } else {
+            mark = process.marks().readAsync(task.key());
+        }
+        Guard.whenDone(mark, (found, failure) -> {
             if (failure == null) {
                 referee.read(reading, found);
             }

@@ -31,6 +31,7 @@ final class MarkReferee {
     private int runs;
     private int repeats;
     private int protectedReads;
+    private int skippedReads;
 
     MarkReferee(List<ModelServer> servers) {
         this.servers = servers;
@@ -47,6 +48,10 @@ final class MarkReferee {
             protectedReads++;
             require(found.orElse(NONE) >= reading.finished(), "a read missed the mark of " + reading.key());
         }
+    }
+
+    void skipped() {
+        skippedReads++;
     }
 
     /** No finished key runs again while a majority keeps its mark. */
@@ -117,6 +122,11 @@ final class MarkReferee {
     /** The finished keys that ran again, because a majority had lost the mark. */
     int repeats() {
         return repeats;
+    }
+
+    /** The reads that a worker left out, because its key was new. */
+    int skippedReads() {
+        return skippedReads;
     }
 
     /** The reads that had to find a mark. */

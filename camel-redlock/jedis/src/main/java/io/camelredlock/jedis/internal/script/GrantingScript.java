@@ -32,7 +32,7 @@ abstract class GrantingScript extends VerbScript {
     }
 
     @Override
-    final Answer succeeded(Command command, String details, RedlockOptions engine) {
+    Answer succeeded(Command command, String details, RedlockOptions engine) {
         if (!engine.fencing()) {
             return answer(List.of());
         }

@@ -49,6 +49,11 @@ abstract class VerbScript {
         return command.resources();
     }
 
+    /** Whether the script also gets the key of the mark that belongs to the command's only resource (S-W7). */
+    boolean checksMark(Command command) {
+        return false;
+    }
+
     /** The arguments that all commands of a call share. */
     List<Object> shared(Call first, RedlockOptions engine) {
         return List.of();

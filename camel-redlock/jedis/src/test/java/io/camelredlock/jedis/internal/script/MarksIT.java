@@ -152,6 +152,27 @@ class MarksIT {
         }
     }
 
+    @Test
+    void aKeyIsNewUntilItHasALeaseOrAMark() throws InterruptedException {
+        assertThat(isNew("0")).isTrue();
+        assertThat(isNew("0")).as("after a lease").isFalse();
+
+        marks.write("1", 0);
+        assertThat(isNew("1")).as("with a mark and no meta hash").isFalse();
+
+        nodes.forEach(node -> node.command("HSET", "redlock-done:orders:2", "their", "field"));
+        assertThat(isNew("2")).as("with a foreign value").isFalse();
+        assertThat(marks.isNew(redlock.tryAcquire("orders:3").orElseThrow()))
+                .as("a lock")
+                .isFalse();
+    }
+
+    private boolean isNew(String key) throws InterruptedException {
+        try (Lease lease = redlock.acquire(marks.request(key)).orElseThrow()) {
+            return marks.isNew(lease);
+        }
+    }
+
     private void awaitMarks(int count) {
         nodes.forEach(node -> await().until(() -> node.keys("redlock-done:*").size() == count));
     }

@@ -78,7 +78,7 @@ class ProxyIT {
     }
 
     @Test
-    void marksWorkButClearingAndListingAreRefused() {
+    void marksWorkButClearingAndListingAreRefused() throws InterruptedException {
         Redlock redlock = engine();
         Marks marks = redlock.marks("orders", Duration.ofDays(1));
         marks.write("1", 7);
@@ -87,6 +87,9 @@ class ProxyIT {
         assertThatThrownBy(() -> redlock.admin().locks(1)).hasMessageContaining("cannot be listed behind a proxy");
         assertThat(marks.read("1")).hasValue(7);
         assertThat(marks.forget("1")).isTrue();
+        assertThat(marks.isNew(redlock.acquire(marks.request("2")).orElseThrow()))
+                .as("the mark may lie on another server")
+                .isFalse();
     }
 
     @Test

@@ -48,8 +48,7 @@ class MarksAfterFailoverIT {
     }
 
     private void missedByOneCell() throws Exception {
-        RedisNodes.Builder cluster = RedisNodes.builder().cluster().arguments("--cluster-require-full-coverage", "no");
-        try (RedisNodes nodes = cluster.start();
+        try (RedisNodes nodes = RedisClusterIT.cluster();
                 Members members = new Members()) {
             Redlock engine = awaitVotes(members.connect(on(nodes.addresses())));
             String mark = Cell.FIRST.tag() + "redlock-done:orders:7";

@@ -38,7 +38,7 @@ class RedisClusterIT {
         return scenarios.tests();
     }
 
-    private static RedisNodes cluster() {
+    static RedisNodes cluster() {
         return RedisNodes.builder()
                 .cluster()
                 .arguments("--cluster-require-full-coverage", "no")
