@@ -12,7 +12,6 @@ import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.ErrorReply.Concern;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
-import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.data.DataCheck;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.script.ScriptReply;
@@ -62,6 +61,7 @@ public final class Pipeline {
     private boolean sharesCalls = true;
     private boolean sendsHashes = true;
     private @Nullable Refusal refusal;
+    private boolean hasGranted;
 
     public Pipeline(NodeConnection connection, ScriptCalls scripts, DataCheck data, Callbacks callbacks) {
         this.connection = connection;
@@ -80,7 +80,9 @@ public final class Pipeline {
 
     /** Writes calls that have begun. */
     void write(List<Call> calls) {
-        send(calls.stream().map(Entry::new).toList());
+        List<Entry> entries = new ArrayList<>(calls.size());
+        calls.forEach(call -> entries.add(new Entry(call)));
+        send(entries);
     }
 
     /** The number of writes that await their replies. */
@@ -106,6 +108,7 @@ public final class Pipeline {
         Write write = writes.getFirst();
         List<Entry> awaitingEvidence = new ArrayList<>();
         refusal = null;
+        hasGranted = false;
         for (List<Entry> group : write.groups()) {
             Object reply = connection.read();
             if (reply instanceof JedisDataException error) {
@@ -121,8 +124,6 @@ public final class Pipeline {
         if (isRepeating()) {
             sinceRejection.addAll(write.entries());
         }
-        boolean hasGranted = write.entries().stream()
-                .anyMatch(entry -> entry.answer != null && entry.answer.outcome() == Outcome.GRANTED);
         return new Result(write.entries().size(), data.now() - write.entries().get(0).sentNanos, refusal, hasGranted);
     }
 
@@ -156,13 +157,16 @@ public final class Pipeline {
     private void send(List<Entry> entries) {
         List<List<Entry>> groups = CallGroups.of(
                 entries, entry -> entry.call, (one, other) -> sharesCalls && scripts.canShare(one, other));
-        boolean hasInfo = groups.stream()
-                .anyMatch(group -> scripts.isEvidence(group.get(0).command().verb()));
+        boolean hasInfo = false;
+        for (List<Entry> group : groups) {
+            hasInfo |= scripts.isEvidence(group.get(0).command().verb());
+        }
         writes.addLast(new Write(entries, groups, hasInfo, sendsHashes)); // First, because sending may fail.
         for (List<Entry> group : groups) {
+            List<Call> calls = new ArrayList<>(group.size());
+            group.forEach(entry -> calls.add(entry.call));
             group.get(0).sentNanos = data.now(); // Before each call, because a full buffer flushes itself.
-            connection.sendCommand(
-                    scripts.call(group.stream().map(entry -> entry.call).toList(), sendsHashes));
+            connection.sendCommand(scripts.call(calls, sendsHashes));
         }
         if (hasInfo) {
             data.askBehind(connection);
@@ -213,9 +217,9 @@ public final class Pipeline {
     }
 
     private void answerWithEvidence(Command first, List<Entry> entries) {
-        NodeInfo info = data.readBehind(connection);
-        if (!info.mayVote()) {
-            note(first, ErrorReply.ofRole(info.refusal()));
+        String refusalByRole = data.readBehind(connection);
+        if (!refusalByRole.isEmpty()) {
+            note(first, ErrorReply.ofRole(refusalByRole));
         }
         Entry previous = null;
         Evidence evidence = Evidence.NONE;
@@ -253,6 +257,7 @@ public final class Pipeline {
 
     private void settle(Entry entry, Answer answer) {
         entry.answer = answer;
+        hasGranted |= answer.outcome() == Outcome.GRANTED;
         callbacks.answer(entry.call, answer);
     }
 

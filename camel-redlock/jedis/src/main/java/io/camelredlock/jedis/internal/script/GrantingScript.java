@@ -23,12 +23,11 @@ abstract class GrantingScript extends VerbScript {
     }
 
     @Override
-    final List<Object> arguments(Command command) {
-        List<Object> arguments = super.arguments(command);
+    final void addArguments(Command command, List<Object> arguments) {
         List<Long> fences = command.fences();
         arguments.addAll(
-                0, fences.isEmpty() ? Collections.nCopies(command.resources().size(), 0L) : fences);
-        return arguments;
+                fences.isEmpty() ? Collections.nCopies(command.resources().size(), 0L) : fences);
+        super.addArguments(command, arguments);
     }
 
     @Override

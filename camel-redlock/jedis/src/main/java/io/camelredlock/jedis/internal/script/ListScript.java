@@ -20,8 +20,8 @@ final class ListScript extends VerbScript {
     }
 
     @Override
-    List<Object> arguments(Command command) {
-        return List.of(Long.toUnsignedString(command.fences().get(0)));
+    void addArguments(Command command, List<Object> arguments) {
+        arguments.add(Long.toUnsignedString(command.fences().get(0)));
     }
 
     @Override

@@ -21,8 +21,9 @@ final class MarkScript extends VerbScript {
     }
 
     @Override
-    List<Object> arguments(Command command) {
-        return List.of(MarkAction.of(command), command.fences().get(1));
+    void addArguments(Command command, List<Object> arguments) {
+        arguments.add(MarkAction.of(command));
+        arguments.add(command.fences().get(1));
     }
 
     @Override

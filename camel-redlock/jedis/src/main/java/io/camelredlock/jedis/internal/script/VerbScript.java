@@ -59,11 +59,9 @@ abstract class VerbScript {
         return List.of();
     }
 
-    /** The arguments of one command; by default its tokens. */
-    List<Object> arguments(Command command) {
-        List<Object> tokens = new ArrayList<>();
-        command.tokens().forEach(token -> tokens.add(token.value()));
-        return tokens;
+    /** Appends the arguments of one command; by default its tokens. */
+    void addArguments(Command command, List<Object> arguments) {
+        command.tokens().forEach(token -> arguments.add(token.value()));
     }
 
     /** Splits the reply of a call into one for each command. */
