@@ -39,7 +39,8 @@ public interface ExtendContract extends Contract {
 
     @Test
     default void l102_extensionNeverGrowsALeaseBeyondOneTtl() {
-        // In a cluster, a mandate shortens a lease of maxTtl (S-M2), and a node that granted late then gets only what is left.
+        // In a cluster, a mandate shortens a lease of maxTtl (S-M2), and a node that granted late then gets only what
+        // is left.
         Redlock redlock = setting().engine(AcquireContract::upToOneMinute);
         Lease lease = redlock.tryAcquire("orders").orElseThrow();
         for (int i = 0; i < 100; i++) {
