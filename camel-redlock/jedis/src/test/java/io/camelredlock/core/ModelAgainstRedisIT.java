@@ -63,12 +63,13 @@ class ModelAgainstRedisIT {
             ACQUIRE | 'NX', 'PX'                        | 'PX'
             ACQUIRE | counter and not meta[2]           | counter
             ACQUIRE | if unreleased > 0 then            | if false then
-            ACQUIRE | number > counter and number       | number
+            ACQUIRE | wanted > counter and wanted       | wanted
             ACQUIRE | key + keysEach, arg + argsEach    | key + keysEach, arg
             EXTEND  | not isGiven(values[j], from)      | not values[j]
-            EXTEND  | call('GET', own) == ARGV[arg + 2] | (isRenewal or call('GET', own) == ARGV[arg + 2])
+            EXTEND  | call('GET', own) == ARGV[arg + argsEach] | (isRenewal or call('GET', own) == ARGV[arg + argsEach])
             EXTEND  | and call('GET', own) ==           | and call('PEXPIRE', own, ttl) and call('GET', own) ==
             EXTEND  | call('HSET', name, 'x', ends)     | 0
+            EXTEND  | key / keysEach * size + j         | j
             MINT    | math.max(ttl + 0, call('PTTL', own)) | ttl + 0
             ADOPT   | lost(size + 2)                    | lost(size + 1)
             HEAL    | values[j] and 0 or meta.ends      | 0

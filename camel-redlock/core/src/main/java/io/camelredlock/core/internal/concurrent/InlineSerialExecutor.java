@@ -35,11 +35,14 @@ public final class InlineSerialExecutor {
 
     /** Runs the task now, or, if a task is running, right after those before it. Tasks must be short and never block. */
     public void run(Runnable task) {
+        // Most votes find the executor idle. An engine with many leases would miss this way past the queue.
+        if (tasks.isEmpty() && waiting.compareAndSet(0, 1)) {
+            drain(task);
+            return;
+        }
         tasks.add(task);
         if (waiting.getAndIncrement() == 0) {
-            do {
-                runGuarded(tasks.remove());
-            } while (waiting.decrementAndGet() > 0);
+            drain(tasks.remove());
         }
     }
 
@@ -47,6 +50,13 @@ public final class InlineSerialExecutor {
     @SuppressWarnings("FutureReturnValueIgnored") // thenCompose unwraps the nested future.
     public <T> CompletableFuture<T> compose(Supplier<CompletableFuture<T>> steps) {
         return CompletableFuture.supplyAsync(steps, this::run).thenCompose(result -> result);
+    }
+
+    private void drain(Runnable first) {
+        runGuarded(first);
+        while (waiting.decrementAndGet() > 0) {
+            runGuarded(tasks.remove());
+        }
     }
 
     private void runGuarded(Runnable task) {

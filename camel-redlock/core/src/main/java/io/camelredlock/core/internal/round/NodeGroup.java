@@ -94,6 +94,11 @@ public final class NodeGroup {
         return metrics;
     }
 
+    /** Whether anybody takes the metrics. Otherwise a round need not read the clock for each vote. */
+    boolean isMeasured() {
+        return metrics != Metrics.NONE;
+    }
+
     /** Rejects a request that no attempt could satisfy. */
     public void check(LeaseRequest request) {
         checkTtl(request.ttl());

@@ -223,7 +223,9 @@ public final class Round {
         if (decided) {
             handler.late(node, vote);
         }
-        nodes.metrics().vote(vote.node(), vote.kind(), elapsedNanos());
+        if (nodes.isMeasured()) {
+            nodes.metrics().vote(vote.node(), vote.kind(), elapsedNanos());
+        }
     }
 
     private void progress() {
@@ -244,7 +246,7 @@ public final class Round {
     }
 
     private void measure() {
-        if (verb != null) {
+        if (verb != null && nodes.isMeasured()) {
             nodes.metrics().round(verb, votes.result(nodes.quorum()), elapsedNanos());
         }
     }

@@ -4,6 +4,7 @@ package io.camelredlock.jedis.internal.script;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
 import java.util.List;
 
@@ -16,9 +17,13 @@ final class AcquireScript extends GrantingScript {
         super("acquire");
     }
 
+    /** The mark of a key of work tells whether that work is new (S-W7). */
     @Override
-    boolean checksMark(Command command) {
-        return command.resources().size() == 1 && command.resources().get(0).space() == Space.ONCE;
+    List<Resource> alsoReads(Command command) {
+        Resource first = command.resources().get(0);
+        return command.resources().size() == 1 && first.space() == Space.ONCE
+                ? List.of(new Resource(Space.MARK, first.name()))
+                : List.of();
     }
 
     @Override

@@ -14,9 +14,17 @@ final class ExtendScript extends GrantingScript {
     }
 
     @Override
-    List<Object> shared(Call first, RedlockOptions engine) {
-        List<Object> arguments = super.shared(first, engine);
-        arguments.add(flag(first.isRenewal()));
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
+        StringBuilder floorsOfRenewals = new StringBuilder();
+        for (Call call : calls) {
+            if (call.isRenewal()) {
+                numbers(call.command())
+                        .forEach(floor ->
+                                floorsOfRenewals.append(floor.longValue()).append(' '));
+            }
+        }
+        List<Object> arguments = super.shared(calls, engine);
+        arguments.add(floorsOfRenewals);
         return arguments;
     }
 

@@ -15,8 +15,8 @@ final class ForceScript extends VerbScript {
     }
 
     @Override
-    List<Object> shared(Call first, RedlockOptions engine) {
-        return withKeepMillis(first.command(), engine, flag(engine.notifications()));
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
+        return withKeepMillis(calls.get(0).command(), engine, flag(engine.notifications()));
     }
 
     @Override

@@ -17,17 +17,23 @@ abstract class GrantingScript extends VerbScript {
     }
 
     @Override
-    List<Object> shared(Call first, RedlockOptions engine) {
-        Command command = first.command();
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
+        Command command = calls.get(0).command();
         return withKeepMillis(command, engine, command.ttlMillis(), command.member());
     }
 
     @Override
-    final void addArguments(Command command, List<Object> arguments) {
+    final void addArguments(Call call, List<Object> arguments) {
+        if (!call.isRenewal()) {
+            arguments.addAll(numbers(call.command()));
+        }
+        super.addArguments(call, arguments);
+    }
+
+    /** The proposal or the floor for each resource. */
+    static List<Long> numbers(Command command) {
         List<Long> fences = command.fences();
-        arguments.addAll(
-                fences.isEmpty() ? Collections.nCopies(command.resources().size(), 0L) : fences);
-        super.addArguments(command, arguments);
+        return fences.isEmpty() ? Collections.nCopies(command.resources().size(), 0L) : fences;
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.camelredlock.jedis.internal.script;
 
 import io.camelredlock.core.Answer;
+import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Outcome;
@@ -20,8 +21,8 @@ final class ListScript extends VerbScript {
     }
 
     @Override
-    void addArguments(Command command, List<Object> arguments) {
-        arguments.add(Long.toUnsignedString(command.fences().get(0)));
+    void addArguments(Call call, List<Object> arguments) {
+        arguments.add(Long.toUnsignedString(call.command().fences().get(0)));
     }
 
     @Override

@@ -16,14 +16,14 @@ final class MarkScript extends VerbScript {
     }
 
     @Override
-    List<Object> shared(Call first, RedlockOptions engine) {
-        return List.of(first.command().ttlMillis());
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
+        return List.of(calls.get(0).command().ttlMillis());
     }
 
     @Override
-    void addArguments(Command command, List<Object> arguments) {
-        arguments.add(MarkAction.of(command));
-        arguments.add(command.fences().get(1));
+    void addArguments(Call call, List<Object> arguments) {
+        arguments.add(MarkAction.of(call.command()));
+        arguments.add(call.command().fences().get(1));
     }
 
     @Override

@@ -14,7 +14,7 @@ final class ReleaseScript extends VerbScript {
     }
 
     @Override
-    List<Object> shared(Call first, RedlockOptions engine) {
-        return List.of(flag(engine.notifications() && first.command().verb() == Verb.RELEASE));
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
+        return List.of(flag(engine.notifications() && calls.get(0).command().verb() == Verb.RELEASE));
     }
 }

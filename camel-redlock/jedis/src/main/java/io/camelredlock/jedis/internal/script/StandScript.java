@@ -25,11 +25,9 @@ final class StandScript extends VerbScript {
     }
 
     @Override
-    List<Object> shared(Call first, RedlockOptions engine) {
-        return List.of(
-                flag(engine.notifications()),
-                first.command().ttlMillis(),
-                first.command().member());
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
+        Command command = calls.get(0).command();
+        return List.of(flag(engine.notifications()), command.ttlMillis(), command.member());
     }
 
     @Override

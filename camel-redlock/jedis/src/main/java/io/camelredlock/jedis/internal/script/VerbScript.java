@@ -49,19 +49,19 @@ abstract class VerbScript {
         return command.resources();
     }
 
-    /** Whether the script also gets the key of the mark that belongs to the command's only resource (S-W7). */
-    boolean checksMark(Command command) {
-        return false;
+    /** Further resources that the script reads if it can. Their keys follow the meta hashes. */
+    List<Resource> alsoReads(Command command) {
+        return List.of();
     }
 
     /** The arguments that all commands of a call share. */
-    List<Object> shared(Call first, RedlockOptions engine) {
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
         return List.of();
     }
 
     /** Appends the arguments of one command; by default its tokens. */
-    void addArguments(Command command, List<Object> arguments) {
-        command.tokens().forEach(token -> arguments.add(token.value()));
+    void addArguments(Call call, List<Object> arguments) {
+        call.command().tokens().forEach(token -> arguments.add(token.value()));
     }
 
     /** Splits the reply of a call into one for each command. */

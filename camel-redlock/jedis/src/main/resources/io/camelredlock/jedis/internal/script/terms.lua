@@ -12,6 +12,12 @@ local ttl = padded(ARGV[7], theirs)
 local ends = string.format('%.0f', now + ttl)
 local isConfigRenewed = false
 
+-- The number for resource j of the present command, and how many numbers come before its token. extend.lua replaces both.
+local numbers = size
+local function number(j)
+  return ARGV[arg + j]
+end
+
 local function renewConfig()
   if not isConfigRenewed then
     serve(config, theirs, longest)
@@ -28,9 +34,9 @@ end
 -- S-F1: one more than the counter, and at least the proposal, whose time part is kept within the node's time ± an eighth of the
 -- longest ttl.
 local function minted(counter, proposal)
-  local number, lowest, highest = proposal + 0, (now - longest / 8) * 1024, (now + longest / 8) * 1024 + 1023
-  if number > counter and number >= lowest and number <= highest then
+  local wanted, lowest, highest = proposal + 0, (now - longest / 8) * 1024, (now + longest / 8) * 1024 + 1023
+  if wanted > counter and wanted >= lowest and wanted <= highest then
     return proposal
   end
-  return string.format('%.0f', math.max(counter + 1, math.min(math.max(number, lowest), highest)))
+  return string.format('%.0f', math.max(counter + 1, math.min(math.max(wanted, lowest), highest)))
 end
