@@ -5,21 +5,26 @@ import io.camelredlock.core.Incarnation;
 
 /** One client's view of a server's marker (S-T2, S-M3). It caches its results, which saves the simulation much time. */
 final class ModelMarker {
-    private Incarnation shown = Incarnation.UNKNOWN;
-    private Incarnation inEpoch = Incarnation.UNKNOWN;
-    private Incarnation valid = Incarnation.UNKNOWN;
-    private int shownEpoch;
 
-    /** Makes the epoch part of the incarnation, so that a marker of another epoch is invalid. */
-    Incarnation inEpoch(Incarnation incarnation, int epoch) {
-        if (epoch != shownEpoch || !incarnation.equals(shown)) {
-            shown = incarnation;
-            shownEpoch = epoch;
-            inEpoch = epoch == 0
-                    ? shown
-                    : new Incarnation(shown.marker(), shown.runId() + "@" + epoch, shown.replicationId());
+    static final String FIRST_EPOCH = "0";
+
+    private Incarnation valid = Incarnation.UNKNOWN;
+    private String marker = "";
+    private String epoch = FIRST_EPOCH;
+
+    /** The random part of a new marker. It also carries the epoch, which Redis keeps in a key beside the marker. */
+    static String fresh(String random, ModelRoute route) {
+        return random + "@" + route.epoch();
+    }
+
+    /** Hides a marker that the route does not accept. */
+    Incarnation accepted(Incarnation stored, ModelRoute route) {
+        if (!stored.marker().equals(marker)) {
+            marker = stored.marker();
+            int at = marker.indexOf('@');
+            epoch = at < 0 ? FIRST_EPOCH : marker.substring(at + 1, marker.indexOf(':', at));
         }
-        return inEpoch;
+        return route.acceptsMarkerOf(epoch) ? stored : new Incarnation("", stored.runId(), stored.replicationId());
     }
 
     /** Whether the marker is missing or belongs to other data. */

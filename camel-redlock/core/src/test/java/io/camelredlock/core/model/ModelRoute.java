@@ -16,8 +16,13 @@ public interface ModelRoute {
     Mandate mandate();
 
     /** The configuration epoch of the master; 0 until the first fail-over. */
-    default int epoch() {
-        return 0;
+    default String epoch() {
+        return ModelMarker.FIRST_EPOCH;
+    }
+
+    /** Whether a marker that was written in this epoch counts. */
+    default boolean acceptsMarkerOf(String markerEpoch) {
+        return true;
     }
 
     /** The server refused a command with this error code. */

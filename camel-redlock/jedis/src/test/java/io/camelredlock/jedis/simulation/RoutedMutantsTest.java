@@ -36,8 +36,8 @@ class RoutedMutantsTest extends MutationTesting {
                     "FailoverTest#memberNoticesTwoFailoversThatItMissed"),
             new Mutation(
                     "S-M3 the marker has no epoch",
-                    "ModelMarker",
-                    "epoch == 0",
+                    "Master",
+                    "epoch.equals(markerEpoch)",
                     "true",
                     "FailoverTest#masterThatIsNamedAgainIsNew"),
             new Mutation(

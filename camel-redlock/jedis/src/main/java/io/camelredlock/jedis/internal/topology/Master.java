@@ -11,6 +11,11 @@ import io.camelredlock.jedis.internal.connection.NodeAddress;
  */
 public record Master(NodeAddress address, String epoch) {
 
+    /** Whether a marker that was written in this epoch counts. Otherwise another master may have granted locks since (S-M3). */
+    public boolean acceptsMarkerOf(String markerEpoch) {
+        return epoch.equals(markerEpoch);
+    }
+
     @Override
     public String toString() {
         return epoch.isEmpty() ? address.toString() : address + " (epoch " + epoch + ")";

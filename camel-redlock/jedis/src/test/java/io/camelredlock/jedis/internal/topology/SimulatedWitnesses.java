@@ -11,6 +11,7 @@ import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,7 @@ abstract class SimulatedWitnesses {
         private final List<ModelServer> servers;
         private final ModelNode link;
         private final int node;
-        private int epoch;
+        private @Nullable Master master;
 
         Route(ModelGroup group, ModelNode link, int node) {
             this.servers = group.servers();
@@ -99,8 +100,7 @@ abstract class SimulatedWitnesses {
 
         void count(List<WitnessReport> reports) {
             if (majority.count(reports, clock.nanos())) {
-                Master master = majority.term().orElseThrow().master();
-                epoch = Integer.parseInt(master.epoch());
+                master = majority.term().orElseThrow().master();
                 link.connect(servers.get(master.address().port() % 2));
             }
         }
@@ -114,8 +114,13 @@ abstract class SimulatedWitnesses {
         }
 
         @Override
-        public int epoch() {
-            return epoch;
+        public String epoch() {
+            return Objects.requireNonNull(master).epoch();
+        }
+
+        @Override
+        public boolean acceptsMarkerOf(String markerEpoch) {
+            return master == null || master.acceptsMarkerOf(markerEpoch);
         }
 
         @Override
