@@ -134,9 +134,10 @@ public interface AcquireContract extends Contract {
     @Test
     default void l118_everyCommandUsesTheSameKey() throws InterruptedException {
         Redlock redlock = setting().engine();
+        long start = System.nanoTime();
         Lease lease =
                 redlock.acquire(redlock.request("orders").autoExtend(true)).orElseThrow();
-        setting().assertKeptFor(Fixture.TTL, "orders", System.nanoTime() - Fixture.TTL.toNanos());
+        setting().assertKeptFor(Fixture.TTL, "orders", start);
         Set<String> keys = keys();
 
         lease.extend(Fixture.TTL);

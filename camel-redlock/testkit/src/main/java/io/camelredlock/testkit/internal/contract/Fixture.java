@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -188,15 +189,18 @@ public class Fixture implements AutoCloseable {
 
     /** Each node that answers keeps the lock for what is left of its ttl, no less and no more. */
     void assertKeptFor(Duration ttl, String resource, long sinceNanos) {
+        LongSupplier least = () -> ttl.toMillis() - (System.nanoTime() - sinceNanos) / 1_000_000 - 10;
         for (RedisNode node : answering) {
-            // The slowest node may not have executed the command yet.
-            await().untilAsserted(() -> {
-                long left = node.pttl(key(node, resource));
-                long elapsed = (System.nanoTime() - sinceNanos) / 1_000_000;
-                assertThat(left)
-                        .as("PTTL of %s on %s after %d ms", resource, node, elapsed)
-                        .isBetween(ttl.toMillis() - elapsed - 10, ttl.toMillis());
-            });
+            long left = node.pttl(key(node, resource));
+            if (left < least.getAsLong()) {
+                // The slowest node may not have executed the command yet. Waiting must not turn an expired key into a
+                // pass.
+                left = await().alias("the ttl of " + resource + " on " + node)
+                        .until(
+                                () -> node.pttl(key(node, resource)),
+                                millis -> millis >= Math.max(1, least.getAsLong()));
+            }
+            assertThat(left).as("PTTL of %s on %s", resource, node).isLessThanOrEqualTo(ttl.toMillis());
         }
     }
 
