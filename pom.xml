@@ -50,7 +50,8 @@
     <!-- With -Dtest=NAME -am, most modules have no test of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <!-- The JVMs that share the integration tests of a module. -->
+    <!-- The JVMs that share the unit tests of a module, and those that share its integration tests. -->
+    <unit.forks>1</unit.forks>
     <it.forks>1</it.forks>
     <!-- In a short run, the optimizing compiler only takes a core from the tests. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
@@ -306,6 +307,7 @@
             <includes>
               <include>**/*Test.java</include>
             </includes>
+            <forkCount>${unit.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>

@@ -13,6 +13,11 @@
   <name>camel-redlock: core</name>
   <description>The Redlock algorithm and leader election, without a Redis client</description>
 
+  <properties>
+    <!-- These tests only compute, so a second JVM uses the second core. -->
+    <unit.forks>2</unit.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.slf4j</groupId>

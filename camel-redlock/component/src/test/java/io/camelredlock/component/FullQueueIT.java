@@ -8,9 +8,12 @@ import java.util.Map;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ownership of a lock when a full seda queue rejects the exchange. */
+@Tag("camel-contract")
+@Tag("slow")
 final class FullQueueIT extends OneLockContext {
 
     private static final String QUEUE = "seda:work?size=1&waitForTaskToComplete=Never";

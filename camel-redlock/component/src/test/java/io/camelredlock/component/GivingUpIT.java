@@ -14,10 +14,13 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.Suspendable;
 import org.apache.camel.processor.aggregate.GroupedBodyAggregationStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that gives up one namespace drains its {@code master:} routes, but never beyond its lease. */
+@Tag("camel-contract")
+@Tag("slow")
 final class GivingUpIT extends TwoMembers {
 
     @Test

@@ -17,10 +17,13 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheck.State;
 import org.apache.camel.health.HealthCheckRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The results and the registration of a cluster service's health check. */
+@Tag("camel-contract")
+@Tag("slow")
 final class HealthIT {
 
     @RegisterExtension

@@ -12,9 +12,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lost locks, and the limits minHold and maxHold. */
+@Tag("camel-contract")
+@Tag("slow")
 final class LockLossIT extends OneLockContext {
 
     private final CompletableFuture<Lease> lease = new CompletableFuture<>();

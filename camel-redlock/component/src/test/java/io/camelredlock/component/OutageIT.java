@@ -13,10 +13,13 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Members whose nodes fail, freeze or return. */
+@Tag("camel-contract")
+@Tag("slow")
 final class OutageIT {
 
     @RegisterExtension

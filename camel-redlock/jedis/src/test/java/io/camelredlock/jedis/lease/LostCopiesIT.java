@@ -16,12 +16,14 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies of a lease that vanish before their time, or turn out to be somebody else's. */
+@Tag("slow")
 final class LostCopiesIT {
 
     private static final Duration TTL = Duration.ofSeconds(2);

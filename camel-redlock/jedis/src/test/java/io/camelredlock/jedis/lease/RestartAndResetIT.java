@@ -18,10 +18,12 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Restarts and connection resets that are known to break other lock libraries. */
+@Tag("slow")
 final class RestartAndResetIT {
 
     private static final Duration TTL = Duration.ofSeconds(4);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example, run as a user would run it. */
+@Tag("slow")
 class WorkflowIT {
 
     private static final Duration LONGEST = Duration.ofMinutes(3);
@@ -41,7 +42,6 @@ class WorkflowIT {
     }
 
     @Test
-    @Tag("slow")
     void theDatabaseRefusesAStepThatLostItsLock() {
         assertThat(run("stale"))
                 .anyMatch(line -> line.startsWith("REFUSED") && line.contains("charge"))

@@ -14,10 +14,12 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients detect differing settings that the nodes do not refuse (S-N3). */
+@Tag("slow")
 final class PeerSettingsIT {
 
     private static final Duration TTL = Duration.ofSeconds(1);

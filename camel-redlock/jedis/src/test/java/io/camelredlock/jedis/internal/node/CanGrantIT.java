@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node is {@code ok} only if it can grant. Otherwise its condition gives the reason, which is logged once. */
+@Tag("slow")
 final class CanGrantIT extends SingleNodeFixture {
 
     private static final Duration TTL = Duration.ofSeconds(2);
@@ -134,7 +136,10 @@ final class CanGrantIT extends SingleNodeFixture {
         Engines.await().until(() -> condition(redlock).equals("ok"));
         assertThat(redlock.nodes()).extracting(NodeReport::condition).containsOnly("ok");
         assertThat(redlock.hasQuorum()).isTrue();
-        assertThat(about(log, line -> line.contains("votes again"))).hasSize(1);
+        // A node that has reconnected votes a moment before it logs that.
+        Engines.await()
+                .untilAsserted(() -> assertThat(about(log, line -> line.contains("votes again")))
+                        .hasSize(1));
         assertThat(redis.keys("redlock*:" + NodeHealth.TRIAL_LOCK))
                 .as("left over")
                 .isEmpty();

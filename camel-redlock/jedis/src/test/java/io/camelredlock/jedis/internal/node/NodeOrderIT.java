@@ -30,11 +30,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Calls run in order and at most once, even when a node falls silent (S-C1, S-C2, S-C3). */
 @SuppressWarnings("FutureReturnValueIgnored") // Some calls run only for their effect.
+@Tag("slow")
 class NodeOrderIT extends SingleNodeFixture {
 
     @RegisterExtension
