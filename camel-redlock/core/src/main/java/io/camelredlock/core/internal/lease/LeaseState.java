@@ -113,9 +113,7 @@ public final class LeaseState {
     /** Returns the deadline that an extension starting now can reach. A shorter ttl applies at once, whatever the nodes answer. */
     long startExtension(Validity asked) {
         long reachable = asked.deadline(timers.nowNotAhead());
-        if (!validity.equals(asked)) { // A store with every round would keep the garbage collector busy.
-            validity = asked;
-        }
+        validity = asked;
         if (reachable - deadline < 0) {
             beforeMove.run();
             deadline = reachable;
