@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual.shop;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.camelredlock.testkit.FreePorts;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
@@ -26,7 +23,7 @@ final class LocalImage implements BeanPostProcessor, PriorityOrdered {
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        return bean instanceof GenericContainer<?> && hasImage() ? new OnHostNetwork(freePort()) : bean;
+        return bean instanceof GenericContainer<?> && hasImage() ? new OnHostNetwork(FreePorts.next()) : bean;
     }
 
     @Override
@@ -40,14 +37,6 @@ final class LocalImage implements BeanPostProcessor, PriorityOrdered {
                 .withReferenceFilter(IMAGE)
                 .exec()
                 .isEmpty();
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException none) {
-            throw new UncheckedIOException(none);
-        }
     }
 
     private static final class OnHostNetwork extends GenericContainer<OnHostNetwork> {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.examples.workflow;
 
+import io.camelredlock.testkit.FreePorts;
 import io.camelredlock.testkit.RedisNodes;
-import java.net.ServerSocket;
 import java.util.List;
 import javax.sql.DataSource;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
@@ -42,7 +42,7 @@ final class Servers implements AutoCloseable {
     }
 
     static Servers start() throws Exception {
-        int brokerPort = freePort();
+        int brokerPort = FreePorts.next();
         Server database =
                 Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
         Servers servers = new Servers(brokerPort, database);
@@ -53,12 +53,6 @@ final class Servers implements AutoCloseable {
                 .addAcceptorConfiguration("tcp", "tcp://localhost:" + brokerPort));
         servers.broker.start();
         return servers;
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     Addresses addresses() {

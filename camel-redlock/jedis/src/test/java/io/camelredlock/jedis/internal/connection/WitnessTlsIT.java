@@ -8,12 +8,10 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
+import io.camelredlock.testkit.FreePorts;
 import io.camelredlock.testkit.RedisBackend;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -60,7 +58,7 @@ class WitnessTlsIT {
     void locksThroughASentinelThatAnnounces(String master) throws Exception {
         try (RedisNodes nodes = server().start()) {
             int masterPort = listenForTls(nodes.get(0));
-            int port = freePort();
+            int port = FreePorts.next();
             Path file = Files.write(
                     folder.resolve("sentinel.conf"),
                     List.of(
@@ -105,13 +103,13 @@ class WitnessTlsIT {
         }
     }
 
-    private RedisNodes clusterNode() throws IOException {
+    private RedisNodes clusterNode() {
         return server().unknown()
-                .arguments("--cluster-enabled", "yes", "--cluster-port", "" + freePort())
+                .arguments("--cluster-enabled", "yes", "--cluster-port", "" + FreePorts.next())
                 .start();
     }
 
-    private static int announceTls(RedisNode node) throws IOException {
+    private static int announceTls(RedisNode node) {
         int port = listenForTls(node);
         node.command("CONFIG", "SET", "cluster-announce-ip", "127.0.0.1", "cluster-announce-port", "" + port);
         return port;
@@ -147,16 +145,10 @@ class WitnessTlsIT {
                 .arguments("--include", folder.resolve("tls.conf").toString());
     }
 
-    private static int listenForTls(RedisNode node) throws IOException {
-        int port = freePort();
+    private static int listenForTls(RedisNode node) {
+        int port = FreePorts.next();
         node.command("CONFIG", "SET", "tls-port", "" + port);
         return port;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static String pem(String kind, byte[] content) {

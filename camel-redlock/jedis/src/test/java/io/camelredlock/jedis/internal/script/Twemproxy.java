@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
+import io.camelredlock.testkit.FreePorts;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,7 @@ final class Twemproxy implements AutoCloseable {
 
     static Twemproxy before(RedisNodes nodes) throws IOException {
         Path folder = Files.createTempDirectory("twemproxy");
-        int port = freePort();
+        int port = FreePorts.next();
         StringBuilder config = new StringBuilder("locks:\n  listen: 127.0.0.1:" + port
                 + "\n  redis: true\n  hash: fnv1a_64\n  distribution: ketama\n  auto_eject_hosts: false\n"
                 + "  server_retry_timeout: 100\n  servers:\n");
@@ -47,7 +47,7 @@ final class Twemproxy implements AutoCloseable {
                         "-c",
                         file.toString(),
                         "-s",
-                        Integer.toString(freePort()),
+                        Integer.toString(FreePorts.next()),
                         "-o",
                         folder.resolve("log").toString())
                 .start();
@@ -74,12 +74,6 @@ final class Twemproxy implements AutoCloseable {
             Files.delete(path);
         } catch (IOException leftBehind) {
             throw new IllegalStateException(path + " could not be deleted", leftBehind);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 }
