@@ -29,7 +29,10 @@ public record LeaseRequest(
     public static final Duration FOREVER = Validity.FOREVER;
 
     public LeaseRequest {
-        resources = resources.stream().sorted().distinct().toList();
+        // Every setter copies the request. Sorting its only resource would cost a twentieth of an acquire's CPU.
+        resources = resources.size() == 1
+                ? List.copyOf(resources)
+                : resources.stream().sorted().distinct().toList();
         if (resources.isEmpty()) {
             throw new IllegalArgumentException("resources must name at least one resource");
         }
