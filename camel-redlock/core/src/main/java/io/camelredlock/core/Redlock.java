@@ -139,7 +139,7 @@ public final class Redlock implements AutoCloseable {
      *
      * @param as adjusts the request, which has the resources and the original ttl, at most our {@code maxTtl}
      * @throws LeaseLostException if the lease has expired or somebody else has adopted it
-     * @throws QuorumUnreachableException if too few nodes answered
+     * @throws QuorumUnreachableException if too few nodes answered; the lease may then be gone, so acquire it anew
      * @throws IllegalArgumentException if the string is damaged or comes from an engine on other nodes
      */
     public Lease adopt(String handover, UnaryOperator<LeaseRequest> as) {
