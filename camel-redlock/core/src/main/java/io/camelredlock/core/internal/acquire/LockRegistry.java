@@ -3,7 +3,6 @@ package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.concurrent.Guard;
@@ -61,7 +60,7 @@ public final class LockRegistry {
     public AcquireLoop acquire(LeaseRequest request) {
         nodes.check(request);
         AcquireLoop loop = compete(request, result -> {});
-        if (nodes.metrics() != Metrics.NONE && request.resources().get(0).space() == Resource.Space.LOCK) {
+        if (nodes.isMeasured() && request.resources().get(0).space() == Resource.Space.LOCK) {
             loop.measure(nodes.metrics());
         }
         return loop;

@@ -2,7 +2,6 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
@@ -44,7 +43,7 @@ public final class Leases {
 
     private void ended(HeldLease lease) {
         held.remove(lease);
-        if (nodes.metrics() != Metrics.NONE && lease.space() == Resource.Space.LOCK) {
+        if (nodes.isMeasured() && lease.space() == Resource.Space.LOCK) {
             Guard.run(() -> nodes.metrics().lockHeld(lease.state().age().toNanos()), "{} was not measured", lease);
         }
     }

@@ -94,8 +94,8 @@ public final class NodeGroup {
         return metrics;
     }
 
-    /** Whether anybody takes the metrics. Otherwise a round need not read the clock for each vote. */
-    boolean isMeasured() {
+    /** Whether anybody takes the metrics. Otherwise the engine need not read the clock for them. */
+    public boolean isMeasured() {
         return metrics != Metrics.NONE;
     }
 

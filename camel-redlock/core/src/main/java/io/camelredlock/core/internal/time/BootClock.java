@@ -3,6 +3,7 @@ package io.camelredlock.core.internal.time;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,9 +36,6 @@ public interface BootClock {
     final class Uptime implements BootClock {
 
         private static final Logger LOG = LoggerFactory.getLogger(Uptime.class);
-
-        /** The kernel prints seconds with two decimals. */
-        private static final long CENTISECOND_NANOS = 10_000_000;
 
         private final RandomAccessFile file;
         private final byte[] text = new byte[64];
@@ -76,7 +74,7 @@ public interface BootClock {
         private long read() throws IOException {
             file.seek(0);
             String line = new String(text, 0, Math.max(0, file.read(text)), StandardCharsets.US_ASCII);
-            return Long.parseLong(line.split(" ", 2)[0].replace(".", "")) * CENTISECOND_NANOS;
+            return new BigDecimal(line.split(" ", 2)[0]).movePointRight(9).longValue();
         }
     }
 }

@@ -17,7 +17,7 @@ final class ExtendScript extends GrantingScript {
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
         StringBuilder floorsOfRenewals = new StringBuilder();
         for (Call call : calls) {
-            if (call.isRenewal()) {
+            if (sharesNumbers(call)) {
                 numbers(call.command())
                         .forEach(floor ->
                                 floorsOfRenewals.append(floor.longValue()).append(' '));
@@ -26,6 +26,11 @@ final class ExtendScript extends GrantingScript {
         List<Object> arguments = super.shared(calls, engine);
         arguments.add(floorsOfRenewals);
         return arguments;
+    }
+
+    @Override
+    boolean sharesNumbers(Call call) {
+        return call.isRenewal();
     }
 
     @Override

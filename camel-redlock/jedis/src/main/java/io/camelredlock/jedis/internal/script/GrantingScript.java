@@ -24,10 +24,15 @@ abstract class GrantingScript extends VerbScript {
 
     @Override
     final void addArguments(Call call, List<Object> arguments) {
-        if (!call.isRenewal()) {
+        if (!sharesNumbers(call)) {
             arguments.addAll(numbers(call.command()));
         }
         super.addArguments(call, arguments);
+    }
+
+    /** Whether the numbers of this call are among the shared arguments instead of its own. */
+    boolean sharesNumbers(Call call) {
+        return false;
     }
 
     /** The proposal or the floor for each resource. */
