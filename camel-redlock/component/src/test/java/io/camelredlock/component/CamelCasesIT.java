@@ -15,9 +15,12 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.master.MasterComponent;
 import org.apache.camel.component.seda.SedaEndpoint;
 import org.apache.camel.support.cluster.ClusterServiceSelectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failures that users of other cluster services have reported. */
+@Tag("camel-contract")
+@Tag("slow")
 final class CamelCasesIT extends TwoMembers {
 
     @Test

@@ -13,9 +13,12 @@ import java.util.concurrent.Executor;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.cluster.ClusteredRouteController;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routes with a ClusteredRoutePolicy or under a ClusteredRouteController, on two members. */
+@Tag("camel-contract")
+@Tag("slow")
 final class ClusteredRoutesIT extends TwoMembers {
 
     @Test

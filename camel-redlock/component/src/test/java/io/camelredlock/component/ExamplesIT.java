@@ -22,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the examples of the manual of the cluster service. */
+@Tag("camel-contract")
+@Tag("slow")
 final class ExamplesIT {
 
     @RegisterExtension

@@ -22,11 +22,14 @@ import org.apache.camel.impl.engine.DefaultClassResolver;
 import org.apache.camel.support.PropertyBindingSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("reads the log")
+@Tag("camel-contract")
+@Tag("slow")
 final class EmbeddedRedisIT {
 
     @RegisterExtension

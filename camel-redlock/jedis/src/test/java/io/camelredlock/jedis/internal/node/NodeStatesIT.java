@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
 /** A server that cannot grant gives a reason instead of a vote, and votes again after it recovers. */
+@Tag("slow")
 class NodeStatesIT {
 
     private static final Token MINE = token(1);
