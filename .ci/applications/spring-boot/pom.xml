@@ -37,7 +37,7 @@
       <dependency>
         <groupId>io.camelredlock</groupId>
         <artifactId>camel-redlock-bom</artifactId>
-        <version>0.3.0</version>
+        <version>0.4.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
