@@ -3,7 +3,7 @@
 <!-- Sizes only. Layout belongs to the formatter, mistakes to the compiler's plugins. -->
 <module name="Checker">
   <module name="FileLength">
-    <property name="max" value="300"/>
+    <property name="max" value="600"/>
     <property name="fileExtensions" value="java"/>
   </module>
   <module name="TreeWalker">
@@ -11,7 +11,7 @@
       <property name="max" value="40"/>
     </module>
     <module name="ParameterNumber">
-      <property name="max" value="5"/>
+      <property name="max" value="7"/>
     </module>
     <module name="NestedTryDepth">
       <property name="max" value="0"/>

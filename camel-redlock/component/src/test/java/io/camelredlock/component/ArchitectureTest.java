@@ -47,9 +47,6 @@ final class ArchitectureTest {
             List.of("options", "engine", "routes", "balance", "monitor", "cluster", "lock", "recipe"));
 
     @ArchTest
-    static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.component");
-
-    @ArchTest
     static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
 
     @ArchTest

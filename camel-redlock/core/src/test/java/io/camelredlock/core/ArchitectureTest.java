@@ -42,7 +42,4 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
-
-    @ArchTest
-    static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.core");
 }

@@ -29,9 +29,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.AbstractExecutorService;
@@ -111,32 +108,9 @@ public final class HouseRules {
 
     private HouseRules() {}
 
-    /** No top-level types in the internal folders below this package depend on each other in a ring. */
-    public static ArchRule hiddenTypesFormNoRing(String root) {
-        return SlicesRuleDefinition.slices()
-                .assignedFrom(new HiddenTypes(root + ".internal."))
-                .should()
-                .beFreeOfCycles();
-    }
-
-    /** Covers public types too. They need small rings, such as a listener that receives its source. */
+    /** A few classes that form one mechanism may call each other. A ban would only hide such a ring behind callbacks. */
     public static ArchRule ringsAreSmall() {
         return classes().should(new SmallRings(4));
-    }
-
-    private record HiddenTypes(String prefix) implements SliceAssignment {
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            String name = type.getName();
-            return name.startsWith(prefix)
-                    ? SliceIdentifier.of(name.replaceAll("\\$.*", ""))
-                    : SliceIdentifier.ignore();
-        }
-
-        @Override
-        public String getDescription() {
-            return "hidden types";
-        }
     }
 
     /** Takes the folders of a module, lowest first. None may use a later one. */

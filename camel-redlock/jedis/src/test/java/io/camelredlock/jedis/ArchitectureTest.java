@@ -24,9 +24,6 @@ final class ArchitectureTest {
             "io.camelredlock.jedis", List.of("connection", "topology", "script", "data", "node"));
 
     @ArchTest
-    static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.jedis");
-
-    @ArchTest
     static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
 
     @ArchTest

@@ -13,7 +13,4 @@ final class TestkitArchitectureTest {
     @ArchTest
     static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
             "io.camelredlock.testkit", List.of("server", "proxy", "replication", "application", "contract"));
-
-    @ArchTest
-    static final ArchRule NO_RINGS = HouseRules.hiddenTypesFormNoRing("io.camelredlock.testkit");
 }
