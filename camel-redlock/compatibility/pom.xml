@@ -36,6 +36,11 @@
       </dependency>
       <dependency>
         <groupId>org.apache.camel</groupId>
+        <artifactId>camel-kamelet</artifactId>
+        <version>${camel.elsewhere}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.camel</groupId>
         <artifactId>camel-master</artifactId>
         <version>${camel.elsewhere}</version>
       </dependency>
@@ -158,6 +163,11 @@
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-resilience4j</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-kamelet</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -146,6 +146,11 @@
       <artifactId>camel-resilience4j</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-kamelet</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Transports for hand-over strings. -->
     <dependency>
       <groupId>org.apache.camel</groupId>

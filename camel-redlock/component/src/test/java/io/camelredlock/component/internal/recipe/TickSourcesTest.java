@@ -3,9 +3,9 @@ package io.camelredlock.component.internal.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.DeadNodes;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.fixture.DeadNodes;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;

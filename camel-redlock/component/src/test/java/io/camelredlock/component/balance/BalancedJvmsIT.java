@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.balance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.fixture.EarlierComponent;
+import io.camelredlock.testkit.JvmProcess;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Thirty partitions on member JVMs that start, stop and die. With {@code -Dredlock.long=true} the members have the
+ * default ttl, restart until 100 namespaces have moved, and run on every topology. That form also checks the promised
+ * times, so it needs a quiet machine.
+ */
+@Tag("slow")
+@Tag("workload")
+final class BalancedJvmsIT {
+
+    private static final boolean LONG = Boolean.getBoolean("redlock.long");
+    private static final Duration TTL = Duration.ofSeconds(LONG ? 10 : 5);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int PARTITIONS = 30;
+
+    private final PartitionLog log = new PartitionLog();
+    private final Map<String, JvmProcess> members = new LinkedHashMap<>();
+    private final List<AutoCloseable> started = new ArrayList<>();
+    private String nodes = "";
+
+    static List<Named<RedisNodes.Builder>> topologies() {
+        List<Named<RedisNodes.Builder>> all = List.of(
+                Named.of("three nodes", RedisNodes.builder().nodes(3)),
+                Named.of("one node", RedisNodes.builder().nodes(1)),
+                Named.of("Sentinel", RedisNodes.builder().sentinel()),
+                Named.of("Cluster", RedisNodes.builder().cluster()));
+        return LONG ? all : all.subList(0, 1);
+    }
+
+    @AfterEach
+    void stopAll() throws Exception {
+        for (AutoCloseable each : started) {
+            each.close();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("topologies")
+    void aLeaveAJoinAndAKillEachMoveTenAndHarmNoExchange(RedisNodes.Builder topology) {
+        use(topology.start());
+        List.of("a", "b", "c").forEach(this::join);
+        awaitEvenShares();
+
+        int restarts = LONG ? 6 : 1;
+        for (int restart = 0; restart < restarts; restart++) {
+            assertThat(movesOf(() -> stop(oldest()))).as("moves of a leave").isEqualTo(10);
+            String next = "restarted-" + restart;
+            assertThat(movesOf(() -> join(next))).as("moves of a join").isEqualTo(10);
+        }
+        long killedAt = System.nanoTime();
+        assertThat(movesOf(() -> kill(oldest()))).as("moves of a death").isEqualTo(10);
+
+        assertHarmless();
+        assertPause("kill on " + nodes, killedAt, TTL.plusSeconds(2));
+    }
+
+    @Test
+    @Tag("after-camel-4.14")
+    void everyNamespaceWorksBesideAnotherApplicationAndAMemberOfAnEarlierRelease() throws Exception {
+        String earlier = EarlierComponent.classPath();
+        use(RedisNodes.start(1));
+        start("billing", "bill", 6, JvmProcess.of(PartitionJvm.class));
+        join("a");
+        awaitLoads(Map.of("billing", 6, "a", PARTITIONS));
+        JvmProcess old = start(
+                "old", "part", PARTITIONS, JvmProcess.of(PartitionJvm.class).classPath(earlier));
+        patiently().until(() -> log.has("old", "competes"));
+
+        long joinedAt = System.nanoTime();
+        long gains = log.count("gains");
+        join("b");
+        patiently().until(() -> log.loads().getOrDefault("a", 0) == 15 && working() == PARTITIONS + 6);
+        patiently().during(TTL.plusSeconds(1)).until(() -> log.count("gains") == gains + 15);
+        assertThat(log.loads())
+                .as("the earlier release competes for all that moves")
+                .containsKey("old");
+        old.terminate();
+
+        awaitLoads(Map.of("billing", 6, "a", 15, "b", 15));
+        assertHarmless();
+        assertPause("beside 0.2.0", joinedAt, TTL);
+    }
+
+    private void use(RedisNodes redis) {
+        started.add(redis);
+        nodes = redis.addresses();
+    }
+
+    private void join(String name) {
+        members.put(name, start(name, "part", PARTITIONS, JvmProcess.of(PartitionJvm.class)));
+    }
+
+    private JvmProcess start(String name, String template, int partitions, JvmProcess.Builder jvm) {
+        JvmProcess process = jvm.jvmOptions(
+                        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
+                .arguments(nodes, name, Long.toString(TTL.toMillis()), template, Integer.toString(partitions))
+                .onLine(line -> log.add(name, line))
+                .start();
+        started.add(0, process);
+        return process;
+    }
+
+    private Map.Entry<String, JvmProcess> oldest() {
+        Map.Entry<String, JvmProcess> oldest =
+                Map.Entry.copyOf(members.entrySet().iterator().next());
+        members.remove(oldest.getKey());
+        return oldest;
+    }
+
+    private void stop(Map.Entry<String, JvmProcess> member) {
+        member.getValue().terminate();
+        assertThat(member.getValue().awaitExit(PATIENCE)).isPresent();
+    }
+
+    private void kill(Map.Entry<String, JvmProcess> member) {
+        member.getValue().kill();
+        log.killed(member.getKey());
+    }
+
+    private long movesOf(Runnable change) {
+        long before = log.count("gains");
+        change.run();
+        awaitEvenShares();
+        return log.count("gains") - before;
+    }
+
+    private void awaitEvenShares() {
+        awaitLoads(members.keySet().stream()
+                .collect(Collectors.toMap(Function.identity(), name -> PARTITIONS / members.size())));
+    }
+
+    private void awaitLoads(Map<String, Integer> expected) {
+        patiently().untilAsserted(() -> assertThat(log.loads()).isEqualTo(expected));
+    }
+
+    private int working() {
+        return log.loads().values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    private void assertHarmless() {
+        assertThat(log.count("fails")).as("failed exchanges").isZero();
+        assertThat(log.overlaps()).isEmpty();
+    }
+
+    private void assertPause(String event, long sinceNanos, Duration limit) {
+        if (LONG) {
+            Duration pause = log.longestPauseSince(sinceNanos);
+            System.out.printf(
+                    "%s: longest pause %d ms, %d gains, %d exchanges%n",
+                    event, pause.toMillis(), log.count("gains"), log.count("ends"));
+            assertThat(pause).isLessThanOrEqualTo(limit);
+        }
+    }
+
+    private static ConditionFactory patiently() {
+        return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(250));
+    }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.leader;
+
+import static io.camelredlock.component.Internals.electionOf;
+import static io.camelredlock.component.fixture.TestMember.SOON;
+import static io.camelredlock.component.fixture.TestMember.TTL;
+import static io.camelredlock.component.fixture.TestMember.awaitLeader;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockClusterView;
+import io.camelredlock.component.fixture.Journal;
+import io.camelredlock.component.fixture.TestMember;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.testkit.NodeLinks;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
+import io.camelredlock.testkit.RedisNodesExtension;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Members whose nodes fail, freeze or return. */
+@Tag("camel-contract")
+@Tag("slow")
+final class OutageIT {
+
+    @RegisterExtension
+    static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
+
+    private final Journal journal = new Journal();
+
+    @Test
+    void aContextStartsWithoutAnyNodeAndLeadsWhenTheyCome(RedisNodes nodes) throws Exception {
+        nodes.forEach(RedisNode::kill);
+        try (TestMember a = TestMember.of(nodes, "a").route(TestRoutes.master("orders", "work", journal.step("a")))) {
+            CompletableFuture<Void> start = CompletableFuture.runAsync(() -> start(a));
+            await().atMost(SOON).until(start::isDone);
+            start.join();
+            assertThat(a.context.isStarted()).isTrue();
+            assertThat(a.service.isLeader("orders")).isFalse();
+
+            nodes.forEach(RedisNode::restart);
+
+            await().atMost(TTL.plus(SOON)).until(() -> a.service.isLeader("orders"));
+            await().atMost(SOON).until(() -> journal.has("a"));
+        }
+    }
+
+    @Test
+    void startsOnFrozenNodesAndLeadsLater(RedisNodes nodes) throws Exception {
+        nodes.forEach(RedisNode::freeze);
+        try (TestMember a = TestMember.started(nodes, "a")) {
+            RedlockClusterView view = a.view("orders");
+            await().during(TTL)
+                    .atMost(TTL.multipliedBy(2))
+                    .until(() -> view.getLeader().isEmpty());
+
+            nodes.forEach(RedisNode::thaw);
+
+            awaitLeader(view);
+        }
+    }
+
+    @Test
+    void aFrozenNodeDoesNotBlockTheStop(RedisNodes nodes) throws Exception {
+        try (TestMember a = patient(nodes.addresses())) {
+            RedlockClusterView view = a.leading("orders");
+            nodes.get(0).freeze();
+
+            CompletableFuture<Void> stop = CompletableFuture.runAsync(a::close);
+
+            await().atMost(SOON).until(stop::isDone);
+            assertThat(view.getLocalMember().isLeader()).isFalse();
+            await().atMost(TTL.dividedBy(2)) // long before they expire
+                    .until(() -> nodes.all().subList(1, 3).stream()
+                            .allMatch(node -> node.keys("*orders").isEmpty()));
+        }
+    }
+
+    @Test
+    void aStopWaitsForDistantNodes(RedisNodes nodes) throws Exception {
+        NodeLinks links = nodes.links();
+        links.delay(Duration.ofMillis(30));
+        try (TestMember a = patient(links.addresses())) {
+            a.leading("orders");
+        }
+        assertThat(nodes.stream().filter(node -> node.keys("*orders").isEmpty()).count())
+                .isGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void aRestartedMemberInheritsNoLeadership(RedisNodes nodes) throws Exception {
+        try (TestMember first = TestMember.started(nodes, "a");
+                TestMember again = TestMember.started(nodes, "a")) {
+            electionOf(first.leading("orders")).abandon(); // its keys stay, as after a crash
+            RedlockClusterView view = again.view("orders");
+            view.addEventListener(journal.leadership());
+            assertThat(view.getLocalMember().isLeader()).isFalse();
+
+            await().atMost(TTL.plus(SOON)).until(() -> view.getLocalMember().isLeader());
+            await().atMost(SOON).until(() -> journal.has("leads"));
+            assertThat(journal.entries()).startsWith("follows");
+        }
+    }
+
+    @Test
+    void deletedKeysEndTheTerm(RedisNodes nodes) throws Exception {
+        try (TestMember a = TestMember.started(nodes, "a")) {
+            RedlockClusterView view = a.leading("orders");
+            long token = view.fencingToken().orElseThrow();
+
+            nodes.all()
+                    .subList(0, 2)
+                    .forEach(node -> node.keys("*orders").forEach(key -> node.ask(jedis -> jedis.del(key))));
+
+            await().atMost(TTL).until(() -> !view.getLocalMember().isLeader());
+            await().atMost(TTL.plus(SOON)).until(() -> view.getLocalMember().isLeader());
+            assertThat(view.fencingToken().orElseThrow()).isGreaterThan(token);
+        }
+    }
+
+    @Test
+    void reportsALossBeforeTheKeysExpire(RedisNodes nodes) throws Exception {
+        try (TestMember a = TestMember.started(nodes, "a")) {
+            RedlockClusterView view = a.leading("orders");
+            nodes.forEach(RedisNode::freeze);
+
+            await().atMost(TTL)
+                    .pollInterval(Duration.ofMillis(20))
+                    .until(() -> !view.getLocalMember().isLeader());
+
+            nodes.forEach(RedisNode::thaw);
+            await().atMost(TTL.plus(SOON)) // the nodes were unreachable, so a takeover wait may follow
+                    .until(() -> view.getLocalMember().isLeader());
+        }
+    }
+
+    /** Uses the longest nodeTimeout, so that the release reaches the nodes on a busy machine. */
+    private static TestMember patient(String nodes) throws Exception {
+        TestMember member = TestMember.of(nodes, "a");
+        member.service.setNodeTimeout(TTL.dividedBy(4).toMillis());
+        return member.start();
+    }
+
+    private static void start(TestMember member) {
+        try {
+            member.start();
+        } catch (Exception failed) {
+            throw new AssertionError("the member did not start", failed);
+        }
+    }
+}

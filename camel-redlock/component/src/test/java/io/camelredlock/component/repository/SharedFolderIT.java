@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.repository;
+
+import static io.camelredlock.component.repository.FolderSetup.FILE_MOVE;
+import static io.camelredlock.component.repository.FolderSetup.FILE_NOOP;
+import static io.camelredlock.component.repository.FolderSetup.SFTP_MOVE;
+import static io.camelredlock.component.repository.FolderSetup.SFTP_NOOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.impl.engine.PooledExchangeFactory;
+import org.apache.camel.support.ScheduledPollConsumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two members read one folder. */
+@Tag("camel-contract")
+final class SharedFolderIT extends TwoOnceMembers {
+
+    @TempDir
+    static Path root;
+
+    private static FolderServers servers;
+
+    private final Path folder = root.resolve(UUID.randomUUID().toString());
+    private final Processor work =
+            exchange -> journal.write(exchange.getMessage().getBody(String.class));
+
+    @BeforeAll
+    static void startServers() throws Exception {
+        servers = new FolderServers(root);
+    }
+
+    @AfterAll
+    static void stopServers() throws IOException {
+        servers.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachFileIsProcessedOnceAndAFailedOneAgain(FolderSetup setup) throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 12);
+
+        startBoth(r ->
+                r.from(uri(setup, "")).routeId("files").process(this::failFirst).process(work));
+
+        awaitFinished(files);
+        assertThat(journal.count("failed")).isOne();
+        assertThat(FolderSetup.filesIn(folder)).hasSize(setup.moves() ? 0 : files.size());
+    }
+
+    private synchronized void failFirst(Exchange exchange) throws IOException {
+        if (!journal.has("failed")) {
+            journal.write("failed");
+            throw new IOException("the first exchange fails");
+        }
+    }
+
+    /** Some Camel releases remove the key after a refused read lock. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRefusedReadLockNeitherWaitsNorFreesTheFile(boolean pooledExchanges) throws Exception {
+        if (pooledExchanges) {
+            b.context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
+        }
+        FolderSetup.deliver(folder, 0, 1);
+        a.start(r -> r.from(uri(FILE_NOOP, "")).routeId("files").process(journal.workUntil(workMayEnd, "a")));
+        soon().until(() -> journal.has("a begins"));
+        List<String> others = FolderSetup.deliver(folder, 1, 3);
+
+        b.start(r -> r.from(uri(FILE_NOOP, "")).routeId("files").process(work));
+        soon().until(() -> journal.entries().containsAll(others));
+        awaitPolls(b);
+        workMayEnd.countDown();
+        awaitPolls(a);
+        awaitPolls(b);
+
+        assertThat(journal.entries()).hasSize(others.size() + 2).contains("a ends");
+    }
+
+    @Test
+    void aNewFileWithAnOldNameIsProcessed() throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 1);
+        startBoth(r -> r.from(uri(FILE_MOVE, "")).routeId("files").process(work));
+        awaitFinished(files);
+
+        Files.move(Files.writeString(folder.resolve(".new"), "second"), folder.resolve(files.get(0)));
+
+        awaitFinished(List.of(files.get(0), "second"));
+    }
+
+    /** Before 4.22, Camel computes the key again and gets another one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"preMove=.working", "idempotentKey=${file:name}-${header.state}"})
+    void theKeyEndsAlthoughCamelNamesAnother(String option) throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 3);
+        String options = "readLock=idempotent&idempotentRepository=#once&" + option;
+
+        a.start(r -> r.from(uri("file", options))
+                .routeId("files")
+                .setHeader("state", r.constant("changed"))
+                .process(work));
+
+        soon().until(() -> journal.entries().containsAll(files));
+        awaitNoLeases();
+        assertThat(nodes.get(0).keys("redlock-done:orders:*")).hasSameSizeAs(files);
+    }
+
+    @Test
+    void aFailedFileIsFreedAlthoughCamelRemovesItsKeyLate() throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 1);
+
+        a.start(r -> r.from(uri(FILE_MOVE, "&readLockIdempotentReleaseAsync=true&readLockIdempotentReleaseDelay=100"))
+                .process(this::failFirst)
+                .process(work));
+
+        soon().until(() -> journal.entries().containsAll(files));
+    }
+
+    @Test
+    void aFailedDownloadBlocksNoFileThatIsMoved() throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 6);
+        servers.downloadsToBreak.set(2);
+
+        a.start(r -> r.from(uri(SFTP_MOVE, "")).routeId("files").process(work));
+
+        soon().until(() -> journal.entries().containsAll(files));
+        assertThat(servers.downloadsToBreak).hasValue(0);
+        awaitNoLeases();
+    }
+
+    @Test
+    @Tag("slow")
+    void maxHoldFreesAFileThatStaysAfterAFailedDownload() throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 1);
+        servers.downloadsToBreak.set(1);
+        a.once.setMaxHold(1_000);
+
+        a.withShortTtl().start(r -> r.from(uri(SFTP_NOOP, "")).routeId("files").process(work));
+
+        soon().until(() -> journal.entries().equals(files));
+        assertThat(servers.downloadsToBreak).hasValue(0);
+        awaitNoLeases();
+    }
+
+    private String uri(FolderSetup setup, String more) {
+        return uri(setup.scheme, setup.options + more);
+    }
+
+    private String uri(String scheme, String options) {
+        return servers.uri(scheme, folder.getFileName().toString(), options + "&initialDelay=0&delay=20");
+    }
+
+    /** Also waits for further polls, which must repeat nothing. */
+    private void awaitFinished(List<String> files) {
+        soon().until(() -> journal.entries().containsAll(files));
+        awaitPolls(a);
+        awaitPolls(b);
+        awaitNoLeases();
+        assertThat(journal.entries())
+                .filteredOn(entry -> !entry.equals("failed"))
+                .containsExactlyInAnyOrderElementsOf(files);
+    }
+
+    private static void awaitPolls(OnceMember member) {
+        ScheduledPollConsumer consumer =
+                (ScheduledPollConsumer) member.context.getRoute("files").getConsumer();
+        long before = consumer.getCounter();
+        soon().until(() -> consumer.getCounter() >= before + 2);
+    }
+}
