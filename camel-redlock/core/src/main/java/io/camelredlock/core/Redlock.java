@@ -41,7 +41,7 @@ import java.util.function.UnaryOperator;
 public final class Redlock implements AutoCloseable {
 
     private final RedlockOptions options;
-    private final Runnable whenClosed;
+    private final Environment environment;
     private final UserCallbacks callbacks;
     private final NodeGroup group;
     private final Leases leases;
@@ -60,7 +60,7 @@ public final class Redlock implements AutoCloseable {
     /** Creates an engine for a cluster whose node list may be changing. */
     public Redlock(NodeLists nodes, RedlockOptions options, Environment environment) {
         this.options = options.withUniqueMemberId();
-        whenClosed = environment.whenClosed();
+        this.environment = environment;
         Timers timers = new Timers(environment);
         callbacks = new UserCallbacks(environment.callbacks(), timers);
         NodeTrust trust = new NodeTrust(nodes, options(), environment.ticker());
@@ -78,6 +78,19 @@ public final class Redlock implements AutoCloseable {
     /** Returns the options, with the unique member id of this engine. */
     public RedlockOptions options() {
         return options;
+    }
+
+    /** Returns the engine's clocks. Code that is built on the engine reads them, so that a test can advance its time too. */
+    public Ticker ticker() {
+        return environment.ticker();
+    }
+
+    /**
+     * Returns the engine's timers. Their thread also extends the leases, so <strong>a task must be short and must never
+     * block</strong>. A task may never run once the engine has closed.
+     */
+    public Scheduler scheduler() {
+        return (task, delayNanos) -> group.timers().after(delayNanos, task);
     }
 
     /** Creates a request for all of these resources or none, with the engine's defaults and no automatic extension. */
@@ -285,7 +298,7 @@ public final class Redlock implements AutoCloseable {
     /** Cancels acquisitions, releases all leases and disconnects, within a few node timeouts. Idempotent. */
     @Override
     public void close() {
-        shutdown.run(group, whenClosed);
+        shutdown.run(group, environment.whenClosed());
     }
 
     /** Starts {@link #close}, but neither waits nor disconnects. */

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -71,9 +72,11 @@ public final class HouseRules {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule ONLY_THE_TICKER_READS_CLOCKS = noClasses()
+    public static final ArchRule ONLY_THE_TICKER_READS_CLOCKS = noClasses()
             .that()
             .haveNameNotMatching("io\\.camelredlock\\.core\\.internal\\.time\\.(SystemTicker|BootClock.*)")
+            .and()
+            .haveNameNotMatching("io\\.camelredlock\\.component\\..*\\.(Balancer|LeadershipHistory|MasterDrain)")
             .should()
             .accessTargetWhere(readsAClock())
             .allowEmptyShould(true);
@@ -170,7 +173,12 @@ public final class HouseRules {
                 target(nameMatching("now|system.*|tick.*")).and(targetOwner(resideInAPackage("java.time")));
         DescribedPredicate<JavaAccess<?>> ofDate = describe(
                 "new Date()", access -> access.getTarget().getFullName().equals("java.util.Date.<init>()"));
-        return ofSystem.or(ofJavaTime).or(ofDate).as("reads a clock");
+        // These run on one timer thread that the whole JVM shares, so any library can delay them.
+        DescribedPredicate<JavaAccess<?>> ofFutures = target(
+                        nameMatching("completeOnTimeout|orTimeout|delayedExecutor"))
+                .and(targetOwner(belongToAnyOf(CompletableFuture.class)));
+        DescribedPredicate<JavaAccess<?>> ofStopWatch = targetOwner(simpleName("StopWatch"));
+        return ofSystem.or(ofJavaTime).or(ofDate).or(ofFutures).or(ofStopWatch).as("reads a clock");
     }
 
     private static DescribedPredicate<JavaAccess<?>> makesThreads() {

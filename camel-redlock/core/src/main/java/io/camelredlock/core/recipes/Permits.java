@@ -6,6 +6,7 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.TakeoverPendingException;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -110,9 +110,11 @@ public final class Permits {
                 request.maxHold());
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the call follows the turn
     private void await(PermitCall call, List<LeaseRequest> all, Duration timeout) {
-        CompletableFuture<Optional<Lease>> turn = new CompletableFuture<Optional<Lease>>()
-                .completeOnTimeout(Optional.empty(), timeout.toNanos(), TimeUnit.NANOSECONDS);
+        CompletableFuture<Optional<Lease>> turn = new CompletableFuture<>();
+        Scheduler.Timer timer = redlock.scheduler().schedule(() -> turn.complete(Optional.empty()), timeout.toNanos());
+        turn.whenComplete((permit, failure) -> timer.cancel());
         // After the timeout, one more try of each permit shows whether they are taken or the nodes are silent.
         Runnable queueUp = () -> {
             join(all, turn);
