@@ -24,7 +24,7 @@ import org.springframework.core.io.ClassPathResource;
 final class ReleasedApiTest {
 
     static Stream<String> releases() {
-        return Stream.of("0.1.0", "0.2.0");
+        return Stream.of("0.1.0", "0.2.0", "0.3.0");
     }
 
     static Stream<String> jars() {

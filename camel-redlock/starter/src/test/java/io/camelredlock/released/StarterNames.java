@@ -18,7 +18,8 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  */
 final class StarterNames {
 
-    private static final Pattern PROPERTY = Pattern.compile("\"(camel\\.(?:cluster|component)\\.redlock\\.[a-z-]+)\"");
+    private static final Pattern PROPERTY =
+            Pattern.compile("\"((?:camel\\.(?:cluster|component)|management\\.endpoint)\\.redlock\\.[a-z-]+)\"");
 
     private StarterNames() {}
 

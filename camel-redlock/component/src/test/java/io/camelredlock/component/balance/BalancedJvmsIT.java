@@ -80,7 +80,7 @@ final class BalancedJvmsIT {
     @Test
     @Tag("after-camel-4.14")
     void everyNamespaceWorksBesideAnotherApplicationAndAMemberOfAnEarlierRelease() throws Exception {
-        String earlier = EarlierComponent.classPath();
+        String earlier = EarlierComponent.V0_2_0.classPath();
         use(RedisNodes.start(1));
         start("billing", "bill", 6, JvmProcess.of(PartitionJvm.class));
         join("a");
@@ -104,13 +104,37 @@ final class BalancedJvmsIT {
         assertPause("beside 0.2.0", joinedAt, TTL);
     }
 
+    @Test
+    @Tag("after-camel-4.14")
+    void membersOfTheLastReleaseShareAGroupWithTodaysDuringAnUpgradeAndARollBack() throws Exception {
+        String earlier = EarlierComponent.V0_3_0.classPath();
+        use(RedisNodes.start(1));
+        join("old", JvmProcess.of(PartitionJvm.class).classPath(earlier));
+        awaitEvenShares();
+
+        assertThat(movesOf(() -> join("new"))).as("moves to today's member").isEqualTo(15);
+        assertThat(movesOf(() -> stop(oldest()))).as("moves when 0.3.0 leaves").isEqualTo(15);
+        assertThat(movesOf(() -> join("back", JvmProcess.of(PartitionJvm.class).classPath(earlier))))
+                .as("moves to 0.3.0")
+                .isEqualTo(15);
+        assertThat(movesOf(() -> stop(oldest())))
+                .as("moves when today's member leaves")
+                .isEqualTo(15);
+
+        assertHarmless();
+    }
+
     private void use(RedisNodes redis) {
         started.add(redis);
         nodes = redis.addresses();
     }
 
     private void join(String name) {
-        members.put(name, start(name, "part", PARTITIONS, JvmProcess.of(PartitionJvm.class)));
+        join(name, JvmProcess.of(PartitionJvm.class));
+    }
+
+    private void join(String name, JvmProcess.Builder jvm) {
+        members.put(name, start(name, "part", PARTITIONS, jvm));
     }
 
     private JvmProcess start(String name, String template, int partitions, JvmProcess.Builder jvm) {

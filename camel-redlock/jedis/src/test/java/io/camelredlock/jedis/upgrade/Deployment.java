@@ -54,14 +54,22 @@ final class Deployment implements AutoCloseable {
 
     /** Starts a member of the earlier release, with these settings of a {@link PortableMember}, and waits until all nodes vote. */
     VersionedMember released(String... settings) {
-        VersionedMember member = connected(VersionedMember.of(release, log, with(settings)));
+        return released(PortableMember.class, settings);
+    }
+
+    VersionedMember released(Class<?> main, String... settings) {
+        VersionedMember member = connected(VersionedMember.of(release, main, log, with(settings)));
         assertThat(member.ask("origin")).contains("release-" + release);
         return member;
     }
 
     /** The same with today's classes. */
     VersionedMember current(String... settings) {
-        return connected(VersionedMember.current(log, with(settings)));
+        return current(PortableMember.class, settings);
+    }
+
+    VersionedMember current(Class<?> main, String... settings) {
+        return connected(VersionedMember.current(main, log, with(settings)));
     }
 
     /** Lets both members compete for the lock until it has changed hands this often. */

@@ -21,24 +21,29 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** A release, compiled from the project's history together with {@link PortableMember}. */
+/** A release, compiled from the project's history together with the members that can run on it. */
 public enum EarlierRelease {
-    V0_1_0("4c7c90f2ec1d3f654544776d93e78c4f9176e7c8", "src-docs/engine.md"),
-    V0_2_0("882efa99edbb7abbfc4b5c8528bec254e979d3da", "src-docs/redis.md");
+    V0_1_0("4c7c90f2ec1d3f654544776d93e78c4f9176e7c8", "src-docs/engine.md", PortableMember.class),
+    V0_2_0("882efa99edbb7abbfc4b5c8528bec254e979d3da", "src-docs/redis.md", PortableMember.class),
+    V0_3_0("fffd53b9e3fb609943737c6ce954ffb0428cc1e3", "src-docs/redis.md", PortableMember.class, RecipeMember.class);
 
     /** The settings of a {@link PortableMember} that logs in as the user of {@link #createUser}. */
     public static final String LOGIN = "username=worker password=password";
 
     private static final List<String> MODULES = List.of("camel-redlock/core/src/main", "camel-redlock/jedis/src/main");
-    private static final Path MEMBER =
-            Path.of("src/test/java", PortableMember.class.getName().replace('.', '/') + ".java");
 
     private final String revision;
     private final String manual;
 
-    EarlierRelease(String revision, String manual) {
+    @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
+    private final List<Path> members;
+
+    EarlierRelease(String revision, String manual, Class<?>... members) {
         this.revision = revision;
         this.manual = manual;
+        this.members = Stream.of(members)
+                .map(member -> Path.of("src/test/java", member.getName().replace('.', '/') + ".java"))
+                .toList();
     }
 
     /** Creates the ACL user of the manual of 0.1.0. A restart of the node removes the user. */
@@ -83,9 +88,13 @@ public enum EarlierRelease {
         return String.join(File.pathSeparator, entries);
     }
 
-    /** Builds the release once for each version of the member. The file lock keeps out the other JVMs of the test run. */
+    /** Builds the release once for each version of the members. The file lock keeps out the other JVMs of the test run. */
     private synchronized Path folder() throws IOException {
-        String name = "release-%s-%08x".formatted(this, Files.readString(MEMBER).hashCode());
+        List<String> sources = new ArrayList<>();
+        for (Path member : members) {
+            sources.add(Files.readString(member));
+        }
+        String name = "release-%s-%08x".formatted(this, sources.hashCode());
         Path folder = Files.createDirectories(Path.of("target", name)).toAbsolutePath();
         try (FileChannel lock = FileChannel.open(folder.resolve("lock"), CREATE, WRITE)) {
             lock.lock();
@@ -120,11 +129,11 @@ public enum EarlierRelease {
         }
     }
 
-    private static void compile(Path folder) throws IOException {
+    private void compile(Path folder) throws IOException {
         String classes = Files.createDirectories(folder.resolve("classes")).toString();
         List<String> arguments = new ArrayList<>(
                 List.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", classes, "-cp", classPath(folder)));
-        arguments.add(MEMBER.toString());
+        members.forEach(member -> arguments.add(member.toString()));
         try (Stream<Path> files = Files.walk(folder)) {
             files.map(Path::toString).filter(name -> name.endsWith(".java")).forEach(arguments::add);
         }

@@ -15,7 +15,6 @@ import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.Map;
@@ -49,22 +48,44 @@ final class PortableMember {
         this.election = redlock.election(LEADERSHIP, new ElectionListener() {});
     }
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Map<String, String> settings = Stream.of(arguments)
-                .map(argument -> argument.split("=", 2))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-        try (Redlock redlock = connect(settings)) {
+    /** Answers one line of standard input, which is split at its first blank. */
+    interface Commands {
+        Object answer(String[] words) throws Exception;
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        try (Redlock redlock = connect(arguments)) {
             PortableMember member = new PortableMember(redlock);
             watch(LOCK, member::lockToken);
             watch(LEADERSHIP, member.election::fencingToken);
-            BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                System.out.println(member.answer(line.split(" ", 2)));
+            serve(redlock, member::answer);
+        }
+    }
+
+    static void serve(Redlock redlock, Commands commands) throws Exception {
+        BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            try {
+                System.out.println(
+                        switch (line) {
+                            case "origin" ->
+                                Redlock.class
+                                        .getProtectionDomain()
+                                        .getCodeSource()
+                                        .getLocation();
+                            case "conditions" -> redlock.nodeConditions().values();
+                            default -> commands.answer(line.split(" ", 2));
+                        });
+            } catch (RedlockException failed) {
+                System.out.println(failed.toString().replace('\n', ' '));
             }
         }
     }
 
-    private static Redlock connect(Map<String, String> settings) {
+    static Redlock connect(String[] arguments) {
+        Map<String, String> settings = Stream.of(arguments)
+                .map(argument -> argument.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         JedisOptionsBuilder nodes = JedisOptions.builder().nodes(settings.getOrDefault("nodes", ""));
         Optional.ofNullable(settings.get("previousNodes")).ifPresent(nodes::previousNodes);
         Optional.ofNullable(settings.get("clusterId")).ifPresent(nodes::clusterId);
@@ -88,29 +109,22 @@ final class PortableMember {
 
     private Object answer(String[] words) throws InterruptedException {
         Duration ttl = redlock.options().ttl();
-        try {
-            return switch (words[0]) {
-                case "origin" ->
-                    Redlock.class.getProtectionDomain().getCodeSource().getLocation();
-                case "conditions" -> redlock.nodeConditions().values();
-                case "try" -> keep(redlock.tryAcquire(LOCK));
-                case "acquire" -> acquire();
-                case "adopt" -> keep(Optional.of(redlock.adopt(words[1])));
-                case "handover" -> held.orElseThrow().handover(ttl);
-                case "release" -> held.orElseThrow().release();
-                case "holds" -> lockToken().isPresent();
-                case "force" -> redlock.forceRelease(Resource.lock(LOCK)).wasHeld();
-                case "cycle" -> cycle(Integer.parseInt(words[1]));
-                case "compete" -> compete();
-                case "resign" -> resign();
-                case "leads" -> sample(LEADERSHIP, election::fencingToken);
-                case "id" -> election.memberId();
-                case "leader" -> election.leader().orElse("nobody");
-                default -> throw new IllegalArgumentException("unknown command " + words[0]);
-            };
-        } catch (RedlockException failed) {
-            return failed.toString().replace('\n', ' ');
-        }
+        return switch (words[0]) {
+            case "try" -> keep(redlock.tryAcquire(LOCK));
+            case "acquire" -> acquire();
+            case "adopt" -> keep(Optional.of(redlock.adopt(words[1])));
+            case "handover" -> held.orElseThrow().handover(ttl);
+            case "release" -> held.orElseThrow().release();
+            case "holds" -> lockToken().isPresent();
+            case "force" -> redlock.forceRelease(Resource.lock(LOCK)).wasHeld();
+            case "cycle" -> cycle(Integer.parseInt(words[1]));
+            case "compete" -> compete();
+            case "resign" -> resign();
+            case "leads" -> sample(LEADERSHIP, election::fencingToken);
+            case "id" -> election.memberId();
+            case "leader" -> election.leader().orElse("nobody");
+            default -> throw new IllegalArgumentException("unknown command " + words[0]);
+        };
     }
 
     private boolean acquire() throws InterruptedException {

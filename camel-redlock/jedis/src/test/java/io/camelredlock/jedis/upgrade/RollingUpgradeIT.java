@@ -3,6 +3,7 @@ package io.camelredlock.jedis.upgrade;
 
 import static io.camelredlock.jedis.upgrade.Deployment.safe;
 import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_2_0;
+import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_3_0;
 import static io.camelredlock.jedis.upgrade.PortableMember.LEADERSHIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** A deployment goes from 0.2.0 to today's classes and back, member by member, on each topology. */
+/** A deployment goes from 0.2.0 or 0.3.0 to today's classes and back, member by member, on each topology. */
 @Tag("slow")
 final class RollingUpgradeIT {
 
@@ -23,16 +24,27 @@ final class RollingUpgradeIT {
 
     @TestFactory
     List<DynamicTest> scenarios() {
-        return new Scenarios(6)
-                .add("Sentinel", safe(V0_2_0, RedisNodes.builder().sentinel(), this::upgradeAndRollBack))
-                .add("Cluster", safe(V0_2_0, RedisNodes.builder().cluster(), this::upgradeAndRollBack))
-                .add(
-                        "Sentinel fails over",
-                        safe(V0_2_0, RedisNodes.builder().sentinel(), this::failOverUnderEachRelease))
-                .add("Cluster fails over", safe(V0_2_0, RedisNodes.builder().cluster(), this::failOverUnderEachRelease))
-                .add("one server", safe(V0_2_0, RedisNodes.builder().nodes(1), this::upgradeAndRollBack))
-                .add("three servers", safe(V0_2_0, RedisNodes.builder(), this::upgradeAndRollBack))
-                .tests();
+        Scenarios scenarios = new Scenarios();
+        for (EarlierRelease release : List.of(V0_2_0, V0_3_0)) {
+            scenarios
+                    .add(
+                            release + ": Sentinel",
+                            safe(release, RedisNodes.builder().sentinel(), this::upgradeAndRollBack))
+                    .add(
+                            release + ": Cluster",
+                            safe(release, RedisNodes.builder().cluster(), this::upgradeAndRollBack))
+                    .add(
+                            release + ": Sentinel fails over",
+                            safe(release, RedisNodes.builder().sentinel(), this::failOverUnderEachRelease))
+                    .add(
+                            release + ": Cluster fails over",
+                            safe(release, RedisNodes.builder().cluster(), this::failOverUnderEachRelease))
+                    .add(
+                            release + ": one server",
+                            safe(release, RedisNodes.builder().nodes(1), this::upgradeAndRollBack))
+                    .add(release + ": three servers", safe(release, RedisNodes.builder(), this::upgradeAndRollBack));
+        }
+        return scenarios.tests();
     }
 
     private void upgradeAndRollBack(Deployment deployment) {

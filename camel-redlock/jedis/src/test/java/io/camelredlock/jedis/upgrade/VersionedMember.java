@@ -11,7 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** Drives a {@link PortableMember} in a JVM of its own. Settings are its arguments, separated by blanks. */
+/** Drives a {@link PortableMember} or a {@link RecipeMember} in a JVM of its own. Settings are its arguments, separated by blanks. */
 public final class VersionedMember implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -20,9 +20,9 @@ public final class VersionedMember implements AutoCloseable {
     private final String name;
     private final JvmProcess jvm;
 
-    private VersionedMember(String version, String classPath, OwnershipLog log, String settings) {
+    private VersionedMember(String version, String classPath, Class<?> main, OwnershipLog log, String settings) {
         name = version + " #" + System.identityHashCode(this);
-        jvm = JvmProcess.of(PortableMember.class)
+        jvm = JvmProcess.of(main)
                 .classPath(classPath)
                 .jvmOptions(
                         "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
@@ -42,13 +42,22 @@ public final class VersionedMember implements AutoCloseable {
         return of(EarlierRelease.V0_1_0, log, settings);
     }
 
-    static VersionedMember of(EarlierRelease release, OwnershipLog log, String settings) {
-        return new VersionedMember(release.toString(), release.classPath(), log, settings);
+    /** Starts a member on an earlier release. */
+    public static VersionedMember of(EarlierRelease release, OwnershipLog log, String settings) {
+        return of(release, PortableMember.class, log, settings);
+    }
+
+    static VersionedMember of(EarlierRelease release, Class<?> main, OwnershipLog log, String settings) {
+        return new VersionedMember(release.toString(), release.classPath(), main, log, settings);
     }
 
     /** Starts a member on the classes under test. */
     public static VersionedMember current(OwnershipLog log, String settings) {
-        return new VersionedMember("current", System.getProperty("java.class.path"), log, settings);
+        return current(PortableMember.class, log, settings);
+    }
+
+    static VersionedMember current(Class<?> main, OwnershipLog log, String settings) {
+        return new VersionedMember("current", System.getProperty("java.class.path"), main, log, settings);
     }
 
     /** Runs a command and returns its answer. */
