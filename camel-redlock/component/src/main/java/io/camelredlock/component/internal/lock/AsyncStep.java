@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -8,6 +9,9 @@ import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 
 /**
  * Resumes an exchange when its result arrives: on a route thread, or on the waiting thread if the step is synchronous.
@@ -16,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The engine delivers results directly to {@link #threads}, which saves a thread switch per step.
  */
 final class AsyncStep {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AsyncStep.class);
 
     private AsyncStep() {}
 
@@ -32,15 +38,40 @@ final class AsyncStep {
      */
     static boolean resume(StepResult.Pending pending, Exchange exchange, boolean synchronous, AsyncCallback callback) {
         if (!synchronous && !pending.stage().toCompletableFuture().isDone()) {
-            pending.stage().whenComplete((result, failure) -> {
-                apply(result, failure, exchange);
-                callback.done(false);
-            });
+            StepErrors.watch(exchange); // an Error on a route thread would not reach the caller
+            Map<String, String> mdc = MDC.getCopyOfContextMap();
+            pending.stage()
+                    .whenComplete((result, failure) -> continueWith(mdc, exchange, () -> {
+                        apply(result, failure, exchange);
+                        callback.done(false);
+                    }));
             return false;
         }
         await(pending, exchange);
         callback.done(true);
         return true;
+    }
+
+    /** Camel neither restores the MDC inside a policy, nor replaces keys that an earlier exchange left on the thread. */
+    private static void continueWith(@Nullable Map<String, String> mdc, Exchange exchange, Runnable route) {
+        Map<String, String> ofThread = MDC.getCopyOfContextMap();
+        setMdc(mdc);
+        try {
+            route.run();
+        } catch (RuntimeException | Error outsideOfSteps) { // the completion stage would swallow it
+            LOG.error(
+                    "Exchange {} failed between two steps and may never end", exchange.getExchangeId(), outsideOfSteps);
+        } finally {
+            setMdc(ofThread);
+        }
+    }
+
+    private static void setMdc(@Nullable Map<String, String> mdc) {
+        if (mdc == null) {
+            MDC.clear();
+        } else {
+            MDC.setContextMap(mdc);
+        }
     }
 
     private static void await(StepResult.Pending pending, Exchange exchange) {

@@ -62,6 +62,7 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
         ExchangeLocks own = of(exchange);
         ExchangeLocks kept = own == null ? begin(exchange) : own;
         kept.held.addIfAbsent(lock);
+        StepErrors.watch(exchange);
         exchange.setProperty(RedlockConstants.LEASE, lock.lease());
         return kept;
     }

@@ -39,7 +39,9 @@ public final class LossGuard implements InterceptStrategy {
     @Override
     public Processor wrapProcessorInInterceptors(
             CamelContext context, NamedNode definition, Processor target, @Nullable Processor nextTarget) {
-        return isForFailures(definition) ? target : new GuardedStep(withWorkarounds(definition, target), warned);
+        return isForFailures(definition)
+                ? new StepErrors(target)
+                : new GuardedStep(new StepErrors(withWorkarounds(definition, target)), warned);
     }
 
     private static Processor withWorkarounds(NamedNode definition, Processor step) {

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.OneLockContext;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.builder.RouteBuilder;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("camel-contract")
+class ErrorInStepIT extends OneLockContext {
+
+    private static final Processor OVERFLOW = exchange -> {
+        throw new StackOverflowError("too deep");
+    };
+
+    static Stream<Arguments> routes() {
+        RedlockPolicy policy = new RedlockPolicy();
+        policy.setResource("a");
+        return Stream.of(
+                row(
+                        "after the step",
+                        r -> r.from("direct:in")
+                                .to("redlock:a")
+                                .process(OVERFLOW)
+                                .to("direct:next")),
+                row(
+                        "after a synchronous step",
+                        r -> r.from("direct:in")
+                                .to("redlock:a?synchronous=true")
+                                .process(OVERFLOW)
+                                .to("direct:next")),
+                row(
+                        "in a block",
+                        r -> r.from("direct:in")
+                                .policy(policy)
+                                .process(OVERFLOW)
+                                .to("direct:next")),
+                row(
+                        "after the release",
+                        r -> r.from("direct:in")
+                                .to("redlock:a")
+                                .to("redlock:a?operation=release")
+                                .process(OVERFLOW)
+                                .to("direct:next")),
+                row("in an error handler", r -> {
+                    r.onException(IllegalStateException.class).process(OVERFLOW);
+                    r.from("direct:in")
+                            .to("redlock:a")
+                            .throwException(new IllegalStateException())
+                            .to("direct:next");
+                }));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("routes")
+    void anErrorFailsTheExchangeAndFreesTheLock(String where, Consumer<RouteBuilder> route) throws Exception {
+        startRoutes(route.andThen(r -> r.from("direct:next").process(locks.journal.step("next"))));
+
+        Exchange failed = locks.sendAsync("direct:in").get(60, TimeUnit.SECONDS);
+
+        assertThat(failed.getException()).as(where).hasRootCauseInstanceOf(StackOverflowError.class);
+        assertThat(locks.journal.entries()).isEmpty();
+        locks.awaitFree("a");
+    }
+
+    @Test
+    void aRouteWithoutLocksStillThrowsTheError() throws Exception {
+        startRoutes(r -> r.from("direct:in").process(OVERFLOW));
+        locks.context.getShutdownStrategy().setTimeout(1); // Camel never ends this exchange
+
+        assertThatThrownBy(() -> locks.send("direct:in")).isInstanceOf(StackOverflowError.class);
+    }
+}
