@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import java.util.Optional;
+import org.apache.camel.AsyncCallback;
+import org.apache.camel.Exchange;
+import org.apache.camel.NamedNode;
+import org.apache.camel.Processor;
+import org.apache.camel.model.TransactedDefinition;
+import org.apache.camel.processor.SendDynamicProcessor;
+import org.apache.camel.processor.SendProcessor;
+import org.apache.camel.processor.errorhandler.ErrorHandlerSupport;
+import org.apache.camel.processor.idempotent.IdempotentConsumer;
+import org.apache.camel.spi.IdempotentRepository;
+import org.apache.camel.support.processor.DelegateAsyncProcessor;
+import org.jspecify.annotations.Nullable;
+
+/** Wraps the steps whose end {@link WorkEnd} must see, because Camel reports none of them. */
+public final class WorkEndSteps {
+
+    /** An idempotentConsumer asks its repository first of all, on the thread that entered it. */
+    private static final ThreadLocal<@Nullable Block> ENTERING = new ThreadLocal<>();
+
+    private WorkEndSteps() {}
+
+    /**
+     * Returns any other kind of step unchanged.
+     *
+     * @param plain the step as Camel created it
+     * @param step the same step in the wrappers that it has so far
+     */
+    static Processor around(NamedNode definition, Processor plain, Processor step) {
+        if (plain instanceof ErrorHandlerSupport handler && handler.supportTransacted()) {
+            return new WorkEndTransactions.TransactedStep(step, requiresNew(definition, plain));
+        }
+        if (plain instanceof IdempotentConsumer consumer) {
+            return new BlockStep(step, consumer);
+        }
+        return plain instanceof SendProcessor || plain instanceof SendDynamicProcessor ? new SendStep(step) : step;
+    }
+
+    /**
+     * Camel has no getter for the propagation. Spring's step prints it, and JTA's policies are named after it. A policy
+     * that this misses counts as joined, which may repeat work but loses none.
+     */
+    private static boolean requiresNew(NamedNode definition, Processor plain) {
+        return plain.toString().startsWith("TransactionErrorHandler:PROPAGATION_REQUIRES_NEW")
+                || (definition instanceof TransactedDefinition transacted
+                        && ("PROPAGATION_REQUIRES_NEW".equals(transacted.getRef())
+                                || String.valueOf(transacted.getPolicy()).contains("RequiresNewJta")));
+    }
+
+    /** Returns the idempotentConsumer that is calling the repository. Empty if other code calls it. */
+    public static Optional<Block> blockOf(IdempotentRepository repository) {
+        Block block = ENTERING.get();
+        ENTERING.remove();
+        return Optional.ofNullable(block)
+                .filter(entered -> repository.equals(entered.consumer.getIdempotentRepository()));
+    }
+
+    /** One pass through an idempotentConsumer. */
+    public static final class Block {
+
+        private final IdempotentConsumer consumer;
+        private volatile @Nullable WorkEnd work;
+
+        private Block(IdempotentConsumer consumer) {
+            this.consumer = consumer;
+        }
+
+        public boolean isRemoveOnFailure() {
+            return consumer.isRemoveOnFailure();
+        }
+
+        /** Begins work that is confined to the steps of the idempotentConsumer. */
+        public WorkEnd begin(Exchange exchange, WorkEnd.Listener listener) {
+            WorkEnd begun = WorkEnd.ofBlock(exchange, listener);
+            work = begun;
+            return begun;
+        }
+
+        private void leave(Exchange exchange) {
+            WorkEnd begun = work;
+            if (begun != null) {
+                begun.leaveBlock(exchange);
+            }
+        }
+    }
+
+    private static final class BlockStep extends DelegateAsyncProcessor {
+
+        private final IdempotentConsumer consumer;
+
+        BlockStep(Processor step, IdempotentConsumer consumer) {
+            super(step);
+            this.consumer = consumer;
+        }
+
+        @Override
+        public boolean process(Exchange exchange, AsyncCallback callback) {
+            Block block = new Block(consumer);
+            ENTERING.set(block);
+            try {
+                return super.process(exchange, done -> {
+                    try {
+                        block.leave(exchange);
+                    } finally {
+                        callback.done(done);
+                    }
+                });
+            } finally {
+                ENTERING.remove();
+            }
+        }
+    }
+
+    private static final class SendStep extends DelegateAsyncProcessor {
+
+        SendStep(Processor step) {
+            super(step);
+        }
+
+        @Override
+        public boolean process(Exchange exchange, AsyncCallback callback) {
+            if (!WorkEnd.isOpenIn(exchange)) {
+                return super.process(exchange, callback);
+            }
+            return super.process(exchange, done -> {
+                try {
+                    WorkEnd.afterSend(exchange);
+                } finally {
+                    callback.done(done);
+                }
+            });
+        }
+    }
+}
