@@ -68,6 +68,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <micrometer.version>1.15.6</micrometer.version>
     <spring-boot.version>3.5.10</spring-boot.version>
+    <spring.version>6.2.15</spring.version>
 
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.7</assertj.version>

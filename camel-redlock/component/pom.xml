@@ -97,6 +97,13 @@
       <artifactId>camel-quartz</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Loaded only if the application has it, to learn when a transaction has committed. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <version>${spring.version}</version>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.crac</groupId>
       <artifactId>crac</artifactId>
