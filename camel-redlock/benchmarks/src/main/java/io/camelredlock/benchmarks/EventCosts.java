@@ -21,7 +21,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * What each event costs on each topology: for how long a member gets no free lock, and whether it keeps a lease. The time includes the
+ * What each event costs on each topology: for how long a member gets no free lock, the longest gap between two holders of a
+ * contended lock, and whether a lease survives. The time includes the
  * event itself. The cases mostly wait, so topologies, options and series of events run side by side.
  *
  * <p>The recommended options are {@code maxTtl=10s} and, for an address that moves, {@code addressLag=10s}.
@@ -91,7 +92,7 @@ final class EventCosts {
             Thread.sleep(AGE.toMillis());
         }
         try (Redlock engine = connect(servers.address())) {
-            List<Row> rows = new ArrayList<>(List.of(row(series.get(0), secondsWithoutLocks(engine), "-")));
+            List<Row> rows = new ArrayList<>(List.of(row(series.get(0), secondsWithoutLocks(engine), Double.NaN, "-")));
             for (Event event : series.subList(1, series.size())) {
                 if (event != Event.FAILOVER || topology != Topology.ONE_SERVER) {
                     rows.add(disturb(servers, event, engine));
@@ -105,15 +106,17 @@ final class EventCosts {
             throws InterruptedException, ExecutionException {
         Lease held =
                 engine.acquire(engine.request("held-" + event).autoExtend(true)).orElseThrow();
-        Future<?> fault = threads.submit(() -> {
-            servers.inject(event);
-            return event;
-        });
-        double seconds = secondsWithoutLocks(engine);
-        fault.get();
-        Row row = row(event, seconds, held.isValid() ? "kept" : "lost");
-        held.release();
-        return row;
+        try (Contenders contenders = new Contenders(() -> connect(servers.address()), "contended-" + event, threads)) {
+            Future<?> fault = threads.submit(() -> {
+                servers.inject(event);
+                return event;
+            });
+            double seconds = secondsWithoutLocks(engine);
+            fault.get();
+            Row row = row(event, seconds, contenders.longestGapSeconds(), held.isValid() ? "kept" : "lost");
+            held.release();
+            return row;
+        }
     }
 
     /** Adds up the time from each failed attempt to the next; not a number if locks do not come back. */
@@ -152,12 +155,13 @@ final class EventCosts {
         return JedisRedlock.connect(nodes.build(), options.build());
     }
 
-    private Row row(Event event, double seconds, String lease) {
+    private Row row(Event event, double seconds, double gapSeconds, String lease) {
         return new Row()
                 .with("event", words(event))
                 .with("topology", words(topology))
                 .with("options", isRecommended ? "recommended" : "default")
                 .with("secondsWithoutLocks", seconds)
+                .with("contendedGapSeconds", gapSeconds)
                 .with("lease", lease);
     }
 

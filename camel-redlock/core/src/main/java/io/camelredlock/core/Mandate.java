@@ -11,9 +11,15 @@ import java.util.OptionalLong;
  *     lease for at most {@code maxTtl} from then (S-M2). Empty if the node has no witnesses
  * @param predecessorLag how long other clients may still get votes from the server that this one replaced. A new holder waits that
  *     much longer for this incarnation (S-D3)
+ * @param suspicion why the client assumes such a server although this one shows no promotion, in words an operator can act on; else empty
  */
-public record Mandate(OptionalLong askedNanos, Duration predecessorLag) {
+public record Mandate(OptionalLong askedNanos, Duration predecessorLag, String suspicion) {
 
     /** The mandate of a server that has no witnesses and replaced no other server. */
     public static final Mandate PERMANENT = new Mandate(OptionalLong.empty(), Duration.ZERO);
+
+    /** Creates a mandate without a suspicion. */
+    public Mandate(OptionalLong askedNanos, Duration predecessorLag) {
+        this(askedNanos, predecessorLag, "");
+    }
 }

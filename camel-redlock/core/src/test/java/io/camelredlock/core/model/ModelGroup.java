@@ -25,7 +25,7 @@ public final class ModelGroup {
         ADDRESS(0, 0),
         /** The same with default options. */
         ADDRESS_BY_DEFAULT(0, 0),
-        /** An address that never moves, with default options. */
+        /** A server's own port on the clients' machine, with default options. It never moves. */
         FIXED(0, 0);
 
         private final int witnesses;
@@ -52,7 +52,7 @@ public final class ModelGroup {
     private final List<Master> masters = new ArrayList<>();
     private final List<ModelWitness> witnesses;
     private final Set<ModelServer> withoutReplica = new HashSet<>();
-    private final Map<ModelServer, Long> usedNanos = new HashMap<>();
+    private final Map<ModelServer, ModelTraces> traces = new HashMap<>();
     private final List<ModelServer> servers;
     private ModelServer standby;
 
@@ -114,13 +114,9 @@ public final class ModelGroup {
         withoutReplica.remove(standby);
     }
 
-    /** Records that a client uses the server. */
-    public void use(ModelServer server) {
-        usedNanos.put(server, time.nanos());
-    }
-
-    public long idleMillis(ModelServer server) {
-        return (time.nanos() - usedNanos.getOrDefault(server, 0L)) / 1_000_000;
+    /** What the clients that used the server have left there. */
+    public ModelTraces traces(ModelServer server) {
+        return traces.computeIfAbsent(server, first -> new ModelTraces(time));
     }
 
     /** Whether the server was replaced, and has not been a replica since. */
@@ -139,6 +135,12 @@ public final class ModelGroup {
         next.promote();
         masters.add(new Master(next, masters.size(), time.nanos()));
         return master();
+    }
+
+    /** Moves the address to a server that has run for a day, was never used and is no replica. The old master runs on. */
+    public void migrate() {
+        standby = master().server();
+        masters.add(new Master(standby.newUnused(), masters.size(), time.nanos()));
     }
 
     /** Every witness learns of the present master and hears from its peers. */

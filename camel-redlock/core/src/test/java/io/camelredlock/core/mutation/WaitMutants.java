@@ -156,6 +156,24 @@ final class WaitMutants {
                     "if (size > 0) {",
                     "SingleAttemptTest#noTickIsLost(8, down, 0)"),
             new Mutation(
+                    "S-A7 an attempt waits although a contender has a clean node",
+                    "ShorterWait",
+                    "possible[node] = trust.judge(node, vote);",
+                    "",
+                    "GUARDED:healthy_majority"),
+            new Mutation(
+                    "S-A7 a round ends before the clean nodes have answered",
+                    "ShorterWait",
+                    "|| rule.isDecided(withContested(granted, votes), outstanding)",
+                    "|| true",
+                    "ShorterWaitTest#theRoundAwaitsTheLastCleanNode"),
+            new Mutation(
+                    "S-A7 a wait goes on after a clean node is back",
+                    "MissedNodes",
+                    "whenShorter.run();",
+                    "",
+                    "ShorterWaitTest#theWaitEndsWhenACleanNodeIsBack"),
+            new Mutation(
                     "S-T5 no wait is shortened",
                     "TakeoverRule",
                     "if (takeover == Takeover.GUARDED) {",

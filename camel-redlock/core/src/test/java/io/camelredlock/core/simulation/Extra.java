@@ -50,19 +50,34 @@ public enum Extra {
     /** The round trips of some processes take up to four fifths of {@code nodeTimeout}. */
     SLOW_REPLIES,
     /** The lock gets a new name every two seconds, and in the first half the nodes keep their data and clocks. */
-    NEW_NAMES;
+    NEW_NAMES,
+    /** Only a minority of the nodes fails and no process pauses, so that no takeover wait has an excuse. */
+    HEALTHY_MAJORITY;
 
     private static final int ONE_IN = 8;
 
     /** These take most time, so they are half as frequent. */
     private static final Set<Extra> RARE = EnumSet.range(SENTINEL, UNUSED_SERVERS);
 
+    /** The extras that harm no node of a healthy majority, nor the way to it. */
+    static final Set<Extra> SPARE_THE_MAJORITY = EnumSet.of(
+            EVEN_NODES,
+            SEVERAL_RESOURCES,
+            ELECTION,
+            MIXED_TTL,
+            SENTINEL,
+            CLUSTER,
+            ADDRESS,
+            EVICTIONS,
+            RIVAL_ADOPTERS,
+            HEALTHY_MAJORITY);
+
     /** Draws the extras for this seed. */
     static Set<Extra> draw(long seed) {
         SplittableRandom random = new SplittableRandom(31 * seed);
         Set<Extra> drawn = EnumSet.noneOf(Extra.class);
         for (Extra extra : values()) {
-            if (random.nextInt(RARE.contains(extra) ? 2 * ONE_IN : ONE_IN) == 0) {
+            if (random.nextInt(RARE.contains(extra) || extra == HEALTHY_MAJORITY ? 2 * ONE_IN : ONE_IN) == 0) {
                 drawn.add(extra);
             }
         }

@@ -36,7 +36,7 @@ final class Failovers {
                 .map(server -> new ModelGroup(world.time(), kind, server))
                 .toList();
         groups.forEach(group -> world.referee().watch(group.standby()));
-        twoCellsShareAShard = kind == ModelGroup.Kind.CLUSTER && random.nextInt(4) == 0;
+        twoCellsShareAShard = kind == ModelGroup.Kind.CLUSTER && !world.sparesMajority() && random.nextInt(4) == 0;
     }
 
     void begin() {
@@ -45,7 +45,9 @@ final class Failovers {
         }
         repeat(random.nextBoolean() ? 4 : kind.hasWitnesses() ? 12 : 24, this::failOver);
         repeat(1, this::replicate);
-        repeat(2, this::misinformClient);
+        if (!world.sparesMajority()) {
+            repeat(2, this::misinformClient);
+        }
         if (kind == ModelGroup.Kind.SENTINEL) {
             repeat(4, this::restartSentinel);
             repeat(4, this::resetSentinel);
@@ -177,7 +179,7 @@ final class Failovers {
 
     private void repeat(double windows, Consumer<ModelGroup> fault) {
         within(windows, () -> {
-            fault.accept(any(groups));
+            fault.accept(any(groups.subList(0, world.faultyNodes())));
             repeat(windows, fault);
         });
     }

@@ -66,7 +66,7 @@ final class Faults {
         rarity = world.extras().contains(Extra.DOUBLE_FAULTS) ? 8 : 1;
         plan();
         if (random.nextInt(8) < 5) { // some of these schedules see no hit
-            servers.forEach(server -> server.whenExecuted(() -> aim(server)));
+            servers.subList(0, world.faultyNodes()).forEach(server -> server.whenExecuted(() -> aim(server)));
         }
     }
 
@@ -88,7 +88,7 @@ final class Faults {
         if (over) {
             return;
         }
-        ModelServer server = servers.get(random.nextInt(servers.size()));
+        ModelServer server = servers.get(random.nextInt(world.faultyNodes()));
         if (mayLoseData() && random.nextInt(5) == 0) {
             data(server);
         } else {
@@ -128,9 +128,9 @@ final class Faults {
             return;
         }
         SimulatedClient client = clients.get(random.nextInt(clients.size()));
-        ModelNode link = client.links().get(random.nextInt(client.links().size()));
+        ModelNode link = client.links().get(random.nextInt(world.faultyNodes()));
         long until = stretch * between(20, 2_000);
-        switch (count(Figure.NODE_FROZEN, Figure.PROCESS_CRASHED)) {
+        switch (count(Figure.NODE_FROZEN, world.sparesMajority() ? Figure.CONNECTION_SLOW : Figure.PROCESS_CRASHED)) {
             case NODE_FROZEN -> everywhere(server, ModelNode::freeze, ModelNode::thaw, until);
             case NODE_CUT_OFF -> everywhere(server, each -> each.down(true), each -> each.down(false), until);
             case CONNECTION_CUT -> oneLink(() -> link.down(true), () -> link.down(false), until);

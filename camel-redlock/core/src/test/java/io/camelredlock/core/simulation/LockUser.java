@@ -73,12 +73,17 @@ final class LockUser implements SimulatedClient.Work {
 
     private CompletionStage<Optional<Lease>> acquire(LeaseRequest next) {
         process.waits().wants(next.resources());
+        long startNanos = process.clock().nanos();
         return process.ask(
                         "an acquisition",
                         next.timeout(),
                         () -> process.redlock().acquireAsync(next))
-                .whenComplete((lease, failure) ->
-                        process.waits().ended(next.resources(), lease != null && lease.isPresent(), failure));
+                .whenComplete((lease, failure) -> process.waits()
+                        .ended(
+                                next.resources(),
+                                process.clock().nanos() - startNanos,
+                                lease != null && lease.isPresent(),
+                                failure));
     }
 
     @Override
@@ -139,7 +144,7 @@ final class LockUser implements SimulatedClient.Work {
     }
 
     private void pauseMaybe() {
-        if (!last && random.nextInt(3) == 0) {
+        if (!last && !world.sparesMajority() && random.nextInt(3) == 0) {
             process.pause(Duration.ofNanos(random.nextLong(2 * ttl.toNanos())));
         }
     }

@@ -16,6 +16,11 @@ public record Plan(long seed, Takeover takeover, boolean nodesForget, Set<Extra>
     /** The plan with the faults that the mode tolerates. {@code extras} lists names; if it is empty, the seed draws them. */
     static Plan of(long seed, Takeover takeover, String extras) {
         Set<Extra> chosen = extras.isEmpty() ? Extra.draw(seed) : Extra.parse(extras);
+        if (takeover != Takeover.GUARDED) {
+            chosen.remove(Extra.HEALTHY_MAJORITY);
+        } else if (chosen.contains(Extra.HEALTHY_MAJORITY)) {
+            chosen.retainAll(Extra.SPARE_THE_MAJORITY);
+        }
         return new Plan(seed, takeover, takeover != Takeover.CLASSIC, chosen);
     }
 
@@ -42,6 +47,7 @@ public record Plan(long seed, Takeover takeover, boolean nodesForget, Set<Extra>
     boolean mayStepClocks() {
         ModelGroup.Kind kind = topology();
         return nodesForget
+                && !extras.contains(Extra.HEALTHY_MAJORITY)
                 && (kind == null
                         || kind == ModelGroup.Kind.FIXED
                         || (takeover == Takeover.STRICT && kind.hasWitnesses()));

@@ -64,6 +64,15 @@ final class SimulatedClient {
             Answers answers,
             Set<Extra> extras) {
 
+        boolean sparesMajority() {
+            return extras.contains(Extra.HEALTHY_MAJORITY);
+        }
+
+        /** How many nodes may fail. They are the first ones. */
+        int faultyNodes() {
+            return sparesMajority() ? (servers.size() - 1) / 2 : servers.size();
+        }
+
         /** The lock that the processes compete for now. */
         Resource lock() {
             return extras.contains(Extra.NEW_NAMES)
@@ -76,7 +85,8 @@ final class SimulatedClient {
     SimulatedClient(World world, RedlockOptions options, Duration wallOff, Function<SimulatedClient, Work> working) {
         this.world = world;
         this.random = world.random();
-        double rate = (random.nextDouble() - 0.5) * (random.nextBoolean() ? 0.008 : 0.001);
+        // To a process with a much slower clock, every node seems to step, so none is clean.
+        double rate = (random.nextDouble() - 0.5) * (random.nextBoolean() && !world.sparesMajority() ? 0.008 : 0.001);
         clock = new ClientClock(world.time(), 1 + rate, wallOff);
         exhaustion = new Exhaustion(clock, random);
         waits = new WaitReferee(world, options, secondRounds);

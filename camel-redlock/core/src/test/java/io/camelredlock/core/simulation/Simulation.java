@@ -104,7 +104,8 @@ final class Simulation {
     }
 
     private List<ModelServer> drawServers(Set<Extra> extras) {
-        int nodes = 1 + 2 * random.nextInt(3) + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
+        int pairs = extras.contains(Extra.HEALTHY_MAJORITY) ? 1 + random.nextInt(2) : random.nextInt(3);
+        int nodes = 1 + 2 * pairs + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
         return Arrays.asList(IntStream.rangeClosed(1, topology == ModelGroup.Kind.CLUSTER ? 3 : nodes)
                 .mapToObj(number -> new ModelServer(time, "node-" + number))
                 .toArray(ModelServer[]::new));
@@ -175,7 +176,7 @@ final class Simulation {
         if (clocksStep) { // nodes whose clocks differ may all be needed
             extraFaults.repairCounters();
         }
-        recovery.heal(extraFaults.misled(), !clocksStep && extraRandom.nextBoolean());
+        recovery.heal(extraFaults.misled(), !clocksStep && !world.sparesMajority() && extraRandom.nextBoolean());
         steps.end();
         recovery.run().forEach(referee::report);
     }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a takeover wait of one process that has no cause. In {@code guarded}, only two things excuse a wait: a grant of that name
- * that nobody released, or a node that has lost data, was replaced or has stepped its clock.
+ * that nobody released, or a node that has lost data, was replaced or has stepped its clock. While a majority of the nodes is
+ * clean and reachable, nothing excuses a wait, however the contenders divide the nodes.
  */
 final class WaitReferee implements Metrics {
 
@@ -36,12 +37,16 @@ final class WaitReferee implements Metrics {
     }
 
     /** Judges the end of an acquisition, which may have given up because of a wait. */
-    void ended(List<Resource> resources, boolean isGranted, @Nullable Throwable failure) {
+    void ended(List<Resource> resources, long tookNanos, boolean isGranted, @Nullable Throwable failure) {
         if (isGranted && !hasCause()) {
             world.figures().count(Figure.GRANTS_WITHOUT_CAUSE_TO_WAIT);
         }
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof TakeoverPendingException) {
+        // A caller that has tried for some time found a key on a clean node each time, which an earlier holder may
+        // still rely on.
+        boolean wasBlocked =
+                world.sparesMajority() && tookNanos > options.nodeTimeout().toNanos();
+        if (cause instanceof TakeoverPendingException && !wasBlocked) {
             judge(String.valueOf(cause.getMessage()));
         }
         wanted.remove(resources);
@@ -64,6 +69,9 @@ final class WaitReferee implements Metrics {
     }
 
     private boolean hasCause() {
+        if (world.sparesMajority()) {
+            return false;
+        }
         return options.takeover() != Takeover.GUARDED
                 || world.figures().hasDisturbedNodes()
                 || wanted.stream().flatMap(List::stream).anyMatch(this::endedUnreleased);

@@ -3,6 +3,7 @@ package io.camelredlock.jedis.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelServer;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Directed schedules for addresses that return (S-D4), unused servers (S-T7) and evictions (S-T6). The referee checks every event. */
 @ExtendWith(MutedLog.class)
@@ -65,9 +68,63 @@ class AddressScheduleTest {
         scene.pass(100);
         early.pause(knowsFirstMaster ? 0 : 2 * AFTER_PROMOTION);
         scene.failOver(0);
-        scene.group(0).use(scene.server());
+        scene.group(0).traces(scene.server()).use(FailoverScene.MAX_TTL);
 
         takesOver(scene, member.acquire(FailoverScene.MAX_TTL), AFTER_PROMOTION);
+    }
+
+    /** The fingerprint of the longest ttl outlives the notes, and the wait on the promoted server. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void leftoverFingerprintHidesNoReturn(boolean readsNotes) {
+        FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
+        for (int seconds : readsNotes ? List.of(10, 20, 10) : List.of(20, 10)) {
+            Contender earlier = scene.join(RedlockOptions.builder().ttl(Duration.ofSeconds(seconds)));
+            scene.pass(100);
+            earlier.kill();
+        }
+        scene.failOver(0);
+        Contender holder = scene.join(RedlockOptions.builder()).acquire(Duration.ofSeconds(10));
+        takesOver(scene, holder, 45_000);
+        holder.hearsOnly();
+
+        scene.failOver(0);
+
+        assertThat(scene.group(0).traces(scene.server()).fingerprintLeftMillis())
+                .isPositive();
+        takesOver(scene, scene.join(RedlockOptions.builder()).acquire(Duration.ofSeconds(10)), 45_000);
+    }
+
+    /** To the last member, this looks just like a short job on a master whose replica is down. So each such job has to wait. */
+    @Test
+    void newMemberWaitsWhenTheAddressReturnsTwice() {
+        FailoverScene scene = new FailoverScene(Kind.ADDRESS_BY_DEFAULT, 1);
+        holdOnPromotedServer(scene);
+        scene.failOver(0);
+        Contender job = scene.waiter();
+        takesOver(scene, job, AFTER_PROMOTION);
+        job.kill();
+        holdOnPromotedServer(scene);
+
+        scene.failOver(0);
+
+        takesOver(scene, scene.waiter(), AFTER_PROMOTION);
+    }
+
+    @Test
+    void migrationToAnUnusedServerCostsOneLongestHold() {
+        FailoverScene scene = new FailoverScene(Kind.ADDRESS_BY_DEFAULT, 1);
+        Contender old = scene.holder();
+
+        scene.group(0).migrate();
+        Contender next = scene.waiter();
+
+        takesOver(scene, next, 4_100);
+        scene.pass(10_000);
+        assertThat(old.holds()).isFalse();
+        assertThat(next.holds())
+                .as("the old member takes the move for no return")
+                .isTrue();
     }
 
     @Test
@@ -106,7 +163,7 @@ class AddressScheduleTest {
 
     @Test
     void promotedServerIsNotUnused() {
-        FailoverScene scene = new FailoverScene(Kind.ADDRESS_BY_DEFAULT, 1);
+        FailoverScene scene = new FailoverScene(Kind.FIXED, 1);
         scene.holder().hearsOnly();
         scene.failOver(0);
 

@@ -9,6 +9,7 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
@@ -75,7 +76,11 @@ final class FailoverScene {
     }
 
     Contender join() {
-        return new Contender();
+        return join(RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL));
+    }
+
+    Contender join(RedlockOptionsBuilder options) {
+        return new Contender(options);
     }
 
     /** A new member that holds the lock. */
@@ -99,12 +104,8 @@ final class FailoverScene {
         private final Redlock redlock;
         private @Nullable Lease lease;
 
-        private Contender() {
-            RedlockOptions options = RedlockOptions.builder()
-                    .ttl(MAX_TTL)
-                    .maxTtl(MAX_TTL)
-                    .memberId(name)
-                    .build();
+        private Contender(RedlockOptionsBuilder builder) {
+            RedlockOptions options = builder.memberId(name).build();
             for (ModelGroup group : groups) {
                 ModelNode link = new ModelNode(time, clock, group.master().server());
                 link.checkEvery(MAX_TTL.dividedBy(4));
@@ -132,6 +133,12 @@ final class FailoverScene {
 
         boolean holds() {
             return lease != null && lease.isValid();
+        }
+
+        /** Ends the process without a release. */
+        void kill() {
+            clock.kill();
+            links.forEach(ModelNode::leave);
         }
 
         void pause(long millis) {

@@ -135,7 +135,19 @@ class RoutedMutantsTest extends MutationTesting {
                     "AddressHistory",
                     "|| hasOverlapped(server, nowNanos)",
                     "",
-                    "AddressScheduleTest#memberThatSawOnlyTheOtherMasterWaitsWhenTheAddressReturns"));
+                    "AddressScheduleTest#memberThatSawOnlyTheOtherMasterWaitsWhenTheAddressReturns"),
+            new Mutation(
+                    "S-D4 a leftover fingerprint counts as use",
+                    "LastUse",
+                    "FINGERPRINT_LIFE * maxTtlMillis - fingerprintLeftMillis",
+                    "0",
+                    "AddressScheduleTest#leftoverFingerprintHidesNoReturn(false)"),
+            new Mutation(
+                    "S-D4 one loss of replicas costs one wait",
+                    "AddressHistory",
+                    "&& server.ageMillis() < longestHoldMillis",
+                    "",
+                    "AddressScheduleTest#newMemberWaitsWhenTheAddressReturnsTwice"));
 
     private static final List<Mutation> EVICTING_OR_UNUSED = List.of(
             new Mutation(
@@ -189,9 +201,15 @@ class RoutedMutantsTest extends MutationTesting {
             new Mutation(
                     "S-T7 addressLag is ignored",
                     "AddressHistory",
-                    "&& lag(false).isZero()",
-                    "",
+                    ": addressLag.isZero()",
+                    ": true",
                     "AddressScheduleTest#serverBehindAMovingAddressIsNotUnused"),
+            new Mutation(
+                    "S-T7 a remote server may be unused",
+                    "AddressHistory",
+                    "? isLocal",
+                    "? true",
+                    "AddressScheduleTest#migrationToAnUnusedServerCostsOneLongestHold"),
             new Mutation(
                     "S-T7 the uptime alone is proof",
                     "ModelStats",

@@ -8,6 +8,7 @@ import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Votes;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +19,25 @@ import org.jspecify.annotations.Nullable;
  * @param quorum the quorum that it needed
  * @param elapsedNanos how long it took
  * @param pending describes the takeover wait that the caller had no time for, or null
+ * @param avoided if the attempt gave up its grants because another one may need no takeover wait (S-A7), describes that wait; else null
  */
 public record AttemptResult(
         @Nullable HeldLease lease,
         Votes votes,
         Quorum quorum,
         long elapsedNanos,
-        @Nullable TakeoverPendingException pending) {
+        @Nullable TakeoverPendingException pending,
+        @Nullable Supplier<TakeoverPendingException> avoided) {
+
+    /** The outcome of an attempt that avoided no wait. */
+    public AttemptResult(
+            @Nullable HeldLease lease,
+            Votes votes,
+            Quorum quorum,
+            long elapsedNanos,
+            @Nullable TakeoverPendingException pending) {
+        this(lease, votes, quorum, elapsedNanos, pending, null);
+    }
 
     /** Whether a quorum either granted or named a holder. */
     public boolean isAnswered() {
@@ -38,7 +51,7 @@ public record AttemptResult(
 
     /** Whether the attempt failed without showing that somebody else holds the lock. */
     boolean isInconclusive() {
-        return !isAnswered() || quorum.isReachedBy(votes.granted());
+        return avoided == null && (!isAnswered() || quorum.isReachedBy(votes.granted()));
     }
 
     /** Whether the nodes named no common holder. Contenders may then have split the votes, so that none of them got the lock. */
@@ -49,6 +62,9 @@ public record AttemptResult(
     /** The exception for a caller that gives up after this attempt; null if somebody else holds the lock. */
     @Nullable
     RedlockException failure(LeaseRequest request) {
+        if (avoided != null) {
+            return avoided.get();
+        }
         if (pending != null || !isInconclusive()) {
             return pending;
         }

@@ -15,6 +15,7 @@ import io.camelredlock.core.internal.time.Timers;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +34,13 @@ final class TakeoverWait {
     private final Caller caller;
     private final @Nullable GrantTrust[] granted;
     private final WaitCheck check;
+    private final MissedNodes missed;
     private final long endNanos;
     private final Alarm next;
     private final Alarm timeout;
     private final CompletableFuture<Optional<List<Long>>> fences = new CompletableFuture<>();
     private boolean timedOut;
+    private boolean isAvoided;
 
     /** {@code endNanos} is an instant of {@link PassedTime}. */
     TakeoverWait(NodeGroup nodes, Caller caller, @Nullable GrantTrust[] granted, long endNanos) {
@@ -47,6 +50,7 @@ final class TakeoverWait {
         this.caller = caller;
         this.granted = granted;
         this.check = new WaitCheck(nodes, caller);
+        this.missed = new MissedNodes(nodes, caller, granted, endNanos);
         this.endNanos = endNanos;
         this.next = new Alarm(timers, caller.serial());
         this.timeout = new Alarm(timers, caller.serial());
@@ -75,12 +79,21 @@ final class TakeoverWait {
             giveUp();
         });
         next.set(leftNanos(), () -> mint(lease));
+        missed.watch(grants.votes(), this::avoid);
         return fences.thenApply(minted -> {
+            missed.stop();
             next.cancel();
             timeout.cancel();
             nodes.metrics().takeoverWait(minted.isPresent(), timers.nowNotAhead() - start);
             return minted;
         });
+    }
+
+    /** Ends the wait without tokens, because another attempt may need a shorter one (S-A7). */
+    CompletableFuture<Optional<List<Long>>> avoid() {
+        isAvoided = true;
+        giveUp();
+        return fences;
     }
 
     private void mint(HeldLease lease) {
@@ -120,10 +133,13 @@ final class TakeoverWait {
         return Math.max(0, endNanos - trust.passedTime().notAhead());
     }
 
-    /** The exception for a caller whose timeout was too short for the wait; otherwise null. */
-    @Nullable
-    TakeoverPendingException pending(Votes votes) {
-        return timedOut ? check.refuse(delay(), votes) : null;
+    /** The outcome of an attempt whose wait led to no lease. */
+    AttemptResult failure(Votes votes, long elapsedNanos) {
+        TakeoverDelay delay = delay();
+        Supplier<TakeoverPendingException> refusal = () -> check.refuse(delay, votes);
+        return isAvoided
+                ? new AttemptResult(null, votes, nodes.quorum(), 0, null, refusal)
+                : new AttemptResult(null, votes, nodes.quorum(), elapsedNanos, timedOut ? refusal.get() : null);
     }
 
     private TakeoverDelay delay() {

@@ -45,18 +45,25 @@ record WaitCheck(NodeGroup nodes, Caller caller) {
 
     private boolean isDecided(Votes votes) {
         return votes.holder(nodes.quorum()::isReachedBy) != null
-                || nodes.trust().rule().isDecided(judge(votes), votes.outstanding());
+                || new ShorterWait(nodes).isDecided(judge(votes), votes);
     }
 
     private Optional<AttemptResult> result(Votes votes) {
         if (!nodes.quorum().isReachedBy(votes.granted())) {
             return Optional.of(new AttemptResult(null, votes, nodes.quorum(), 0, null));
         }
-        NodeTrust trust = nodes.trust();
-        return trust.delays()
-                .of(judge(votes), trust.passedTime().notAhead())
+        @Nullable GrantTrust[] free = judge(votes);
+        long nowNanos = nodes.trust().passedTime().notAhead();
+        ShorterWait shorter = new ShorterWait(nodes);
+        return nodes.trust()
+                .delays()
+                .of(free, nowNanos)
                 .filter(this::isTooLong)
-                .map(delay -> new AttemptResult(null, votes, nodes.quorum(), 0, refuse(delay, votes)));
+                .map(delay -> shorter.isOfferedBy(
+                                shorter.withContested(free, votes),
+                                nowNanos + delay.remaining().toNanos())
+                        ? new AttemptResult(null, votes, nodes.quorum(), 0, null, () -> refuse(delay, votes))
+                        : new AttemptResult(null, votes, nodes.quorum(), 0, refuse(delay, votes)));
     }
 
     /** A node need not show evidence for an inspection. Then only its grant can tell. */

@@ -2,14 +2,18 @@
 package io.camelredlock.jedis.internal.data;
 
 import io.camelredlock.core.Incarnation;
+import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.script.DataMarker;
 import io.camelredlock.jedis.internal.script.MaintenanceCalls;
 import io.camelredlock.jedis.internal.topology.AddressHistory;
 import io.camelredlock.jedis.internal.topology.AddressHistory.Arrival;
+import io.camelredlock.jedis.internal.topology.LastUse;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import redis.clients.jedis.CommandArguments;
 
 /**
@@ -18,7 +22,11 @@ import redis.clients.jedis.CommandArguments;
  */
 final class ArrivalCheck {
 
+    /** The spellings of this machine. Any other name may lead elsewhere tomorrow. */
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|(0{1,4}:){7}0{0,3}1");
+
     private final AddressHistory history;
+    private final NodeAddress address;
     private final MaintenanceCalls scripts;
     private final Duration longestHold;
     private final long openedNanos;
@@ -34,8 +42,14 @@ final class ArrivalCheck {
     }
 
     /** {@code openedNanos} is a time before the connection opens. */
-    ArrivalCheck(AddressHistory history, MaintenanceCalls scripts, Duration longestHold, long openedNanos) {
+    ArrivalCheck(
+            AddressHistory history,
+            NodeAddress address,
+            MaintenanceCalls scripts,
+            Duration longestHold,
+            long openedNanos) {
         this.history = history;
+        this.address = address;
         this.scripts = scripts;
         this.longestHold = longestHold;
         this.openedNanos = openedNanos;
@@ -47,7 +61,9 @@ final class ArrivalCheck {
         long uptime = master.fields().count("uptime_in_seconds");
         showsUptime = uptime >= 0;
         startedNanos = nowNanos - TimeUnit.SECONDS.toNanos(uptime - 1); // Redis may round the uptime up.
-        if (history.mayDateFromStart(master.wasNotPromoted() && !master.hasLostReplicas(longestHold))) {
+        boolean isLocal =
+                LOOPBACK.matcher(address.host()).matches() && master.fields().count("tcp_port") == address.port();
+        if (history.mayDateFromStart(master.wasNotPromoted() && !master.hasLostReplicas(longestHold), isLocal)) {
             markerIfUnused = DataMarker.fresh(master.runId(), master.replicationId(), false);
         }
     }
@@ -96,8 +112,14 @@ final class ArrivalCheck {
     }
 
     private long idleMillis(NodeConnection connection) {
-        connection.sendCommand(scripts.readIdleTime());
+        connection.sendCommand(scripts.readLastUse());
         connection.flush();
-        return connection.read() instanceof Long millis ? millis : Long.MAX_VALUE;
+        return connection.read() instanceof List<?> reply
+                        && reply.size() == 3
+                        && reply.get(0) instanceof Long noteAge
+                        && reply.get(1) instanceof Long maxTtl
+                        && reply.get(2) instanceof Long left
+                ? new LastUse(noteAge, maxTtl, left).idleMillis()
+                : Long.MAX_VALUE;
     }
 }

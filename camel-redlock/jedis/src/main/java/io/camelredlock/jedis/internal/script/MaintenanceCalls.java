@@ -29,8 +29,8 @@ public final class MaintenanceCalls {
         return call(UNUSED, keys.marker(), keys.epoch(), keys.evictions()).addObjects("", "", "", "", marker);
     }
 
-    /** Reads for how many milliseconds no member has used the node. */
-    public CommandArguments readIdleTime() {
+    /** Reads the traces of the last member that used the node. */
+    public CommandArguments readLastUse() {
         return call(IDLE, keys.clients(), keys.config());
     }
 

@@ -87,9 +87,12 @@ public final class AddressHistory {
      * its marker may then date from its start (S-T7).
      *
      * @param standsAlone whether the master shows that it was not promoted, and has lost no replicas
+     * @param isLocal whether the address is the master's own port on this machine. Any other address may just have moved here from a
+     *     server that still has holders, unless {@code addressLag} is 0
      */
-    public synchronized boolean mayDateFromStart(boolean standsAlone) {
-        return standsAlone && left.isEmpty() && marker.isEmpty() && lag(false).isZero();
+    public synchronized boolean mayDateFromStart(boolean standsAlone, boolean isLocal) {
+        boolean staysPut = addressLag == null ? isLocal : addressLag.isZero();
+        return standsAlone && staysPut && left.isEmpty() && marker.isEmpty();
     }
 
     /** Whether the address may have led to another master since this one got its marker. The member then replaces it (S-D4). */
@@ -118,7 +121,10 @@ public final class AddressHistory {
         return server.ageMillis() - sinceMillis > lag(server.followsAnother()).toMillis();
     }
 
-    /** A master that was cut off and replaced looks like this. A new marker shows that another member has just arrived. */
+    /**
+     * A master that was cut off and replaced looks like this. A new marker shows that another member has just arrived. An older one
+     * proves nothing, even if it records a return: the address may have left and returned once more.
+     */
     private boolean isAbandoned(Arrival server) {
         boolean isJustMarked =
                 server.followsAnother() && !server.marker().isEmpty() && server.ageMillis() < longestHoldMillis;

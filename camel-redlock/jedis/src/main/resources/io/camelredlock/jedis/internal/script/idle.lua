@@ -1,16 +1,14 @@
--- Says for how long no member has used a master that has lost its replicas (S-D4).
+-- Reads when a member last used a master that has lost its replicas (S-D4).
 --
 -- KEYS    1 the settings that members record, see note.lua  2 the fingerprint
--- Result  the time in ms; 0 if the replicas were only backups
+-- Result  three numbers in ms: the age of the latest settings, which is 0 if the replicas were only backups, and -1 if this user may
+--         not read them; the maxTtl of the fingerprint; the time until that expires, or less than 0
 
 -- A replica sends PSYNC, and redis-cli --rdb sends SYNC.
 local statistics = redis.pcall('INFO', 'commandstats')
 if type(statistics) == 'string' and string.find(statistics, '\ncmdstat_sync:') and not string.find(statistics, '\ncmdstat_psync:') then
-    return 0
+    return {0, 0, -1}
 end
-local recorded = redis.pcall('ZRANGE', KEYS[1], -1, -1, 'WITHSCORES')[2]
-if recorded then
-    return now - recorded
-end
--- Members that may not use sorted sets leave only the fingerprint, which expires after the last grant.
-return call('GET', KEYS[2]) and 0 or now
+local notes = redis.pcall('ZRANGE', KEYS[1], -1, -1, 'WITHSCORES')
+local maxTtl = tonumber(string.match(call('GET', KEYS[2]) or '', '|(%d+)|[^|]*$') or '')
+return {notes.err and -1 or math.max(now - (notes[2] or 0), 0), maxTtl or 0, maxTtl and call('PTTL', KEYS[2]) or -1}

@@ -97,17 +97,20 @@ final class AddressHistoryTest {
         assertThat(fixed.isReturn(new Arrival("a", "old", 900_000, false, true, 21_000), 0))
                 .isFalse();
         assertThat(fixed.predecessorLag(true)).isZero();
-        assertThat(fixed.mayDateFromStart(true)).isTrue();
+        assertThat(fixed.mayDateFromStart(true, false)).isTrue();
     }
 
     @Test
     void datesOnlyTheFirstServerFromItsStart() {
         history.saw("a", 0);
-        assertThat(history.mayDateFromStart(true)).isTrue();
-        assertThat(history.mayDateFromStart(false)).isFalse();
+        assertThat(history.mayDateFromStart(true, true)).isTrue();
+        assertThat(history.mayDateFromStart(false, true)).isFalse();
+        assertThat(history.mayDateFromStart(true, false))
+                .as("behind a remote address")
+                .isFalse();
 
         history.saw("b", nanos(5));
-        assertThat(history.mayDateFromStart(true)).isFalse();
+        assertThat(history.mayDateFromStart(true, true)).isFalse();
     }
 
     private void use(String runId, long seconds) {

@@ -16,6 +16,7 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.MemberJvm;
+import io.camelredlock.jedis.internal.script.DataMarker;
 import io.camelredlock.jedis.internal.script.Scripts;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.JvmProcess;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** One address behind which the server changes (S-D1 to S-D3). {@link Members} fails a scenario in which two lead at once. */
 @Tag("slow")
+@Tag("scenario")
 class MovingAddressIT {
 
     private static final Duration LAG = Duration.ofSeconds(1);
@@ -47,6 +49,7 @@ class MovingAddressIT {
                 .add("Sentinel fail-over", behindAddress(RedisNodes.builder().sentinel(), this::promotion))
                 .add("log after a promotion", behindAddress(RedisNodes.builder().sentinel(), this::loggedWait))
                 .add("empty server", behindAddress(two, this::emptyServer))
+                .add("unused server", behindAddress(two, this::unusedServer))
                 .add("addressLag=0 although it moves", behindAddress(two, this::falsePromise))
                 .add("replica", behindAddress(two, this::replica))
                 .add("unreachable server", behindAddress(two, this::unreachable))
@@ -101,6 +104,25 @@ class MovingAddressIT {
 
         patiently()
                 .until(() -> nodes.get(0).ask(jedis -> jedis.pubsubChannels()).isEmpty());
+    }
+
+    /** A blue-green migration with default options. The green server is old enough to have outlived any lock. */
+    private void unusedServer(RedisNodes nodes, FaultProxy address, Members members) {
+
+        long first = members.compete(1, on(address.address()), RedlockOptions.builder());
+        patiently().until(() -> Long.parseLong(nodes.get(1).info("uptime_in_seconds")) > 24);
+        long start = System.nanoTime();
+
+        address.moveTo(nodes.get(1));
+        members.compete(1, on(address.address()), RedlockOptions.builder());
+
+        long second = members.awaitTermAfter(first);
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(RedlockOptions.LONGEST_MIXED_TTL);
+        assertThat(members.terms()).containsExactly(second);
+        assertThat(DataMarker.showsReturn(
+                        nodes.get(1).get("redlock-node:marker").orElseThrow()))
+                .as("members wait as after a promotion")
+                .isFalse();
     }
 
     private static void moveAndWait(FaultProxy address, Members members, Supplier<RedisNode> next) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** An address returns to a master that was never demoted (S-D4). {@link Members} fails a scenario in which two lead at once. */
 @Tag("slow")
+@Tag("scenario")
 final class ReturningAddressIT {
 
     private static final Duration LAG = Duration.ofSeconds(1);

@@ -9,6 +9,7 @@ import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelRoute;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.ModelTraces;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -96,7 +97,7 @@ final class SimulatedAddress implements ModelRoute {
             checkForReturn(server);
         }
         if (isAccepted && mandate() != null) {
-            group.use(server);
+            group.traces(server).use(options.maxTtl());
             history.uses(checkedRunId, server.check().incarnation().marker());
         }
         return new Mandate(OptionalLong.empty(), history.predecessorLag(followsAnother(server)));
@@ -107,7 +108,8 @@ final class SimulatedAddress implements ModelRoute {
         Objects.requireNonNull(probes).connected(checkedRunId);
         history.saw(checkedRunId, probes.confirmedNanos());
         isAccepted = false;
-        if (history.mayDateFromStart(!server.wasPromoted() && !group.hasLostReplicas(server))) {
+        if (history.mayDateFromStart(
+                !server.wasPromoted() && !group.hasLostReplicas(server), group.kind() == ModelGroup.Kind.FIXED)) {
             server.markIfUnused();
         }
     }
@@ -131,7 +133,14 @@ final class SimulatedAddress implements ModelRoute {
                 server.nowMillis() - sinceMillis,
                 followsAnother(server),
                 group.hasLostReplicas(server),
-                group.idleMillis(server));
+                lastUse(group.traces(server)).idleMillis());
+    }
+
+    /** Every second member may not use sorted sets. */
+    private LastUse lastUse(ModelTraces traces) {
+        boolean readsNotes = link.number() % 2 == 0;
+        return new LastUse(
+                readsNotes ? traces.noteAgeMillis() : -1, traces.maxTtlMillis(), traces.fingerprintLeftMillis());
     }
 
     private static boolean followsAnother(ModelServer server) {

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.model;
+
+import java.time.Duration;
+
+/** The two keys that show when a member last used a server (S-D4): the note of its settings, and the fingerprint. Both expire. */
+public final class ModelTraces {
+
+    private final VirtualTime time;
+    private long notedMillis;
+    private long noteEndMillis;
+    private long maxTtlMillis;
+    private long fingerprintEndMillis;
+
+    ModelTraces(VirtualTime time) {
+        this.time = time;
+    }
+
+    /** A member with this {@code maxTtl} uses the server. It leaves a longer fingerprint alone while that outlasts its leases. */
+    public void use(Duration maxTtl) {
+        long own = maxTtl.toMillis();
+        notedMillis = time.wallMillis();
+        noteEndMillis = notedMillis + 3 * own;
+        if (own > maxTtlMillis || fingerprintLeftMillis() < (own == maxTtlMillis ? 2 * own : own)) {
+            maxTtlMillis = own;
+            fingerprintEndMillis = notedMillis + 3 * own;
+        }
+    }
+
+    public long noteAgeMillis() {
+        return time.wallMillis() - (time.wallMillis() > noteEndMillis ? 0 : notedMillis);
+    }
+
+    public long maxTtlMillis() {
+        return maxTtlMillis;
+    }
+
+    /** Negative once it has expired. */
+    public long fingerprintLeftMillis() {
+        return fingerprintEndMillis - time.wallMillis();
+    }
+}
