@@ -107,6 +107,11 @@
       <artifactId>redlock-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-cron</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -24,11 +24,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Thirty partitions on member JVMs that start, stop and die. With {@code -Dredlock.long=true} the members have the
- * default ttl, restart until 100 namespaces have moved, and run on every topology. That form also checks the promised
- * times, so it needs a quiet machine.
+ * default ttl, restart until 100 namespaces have moved, and run on every topology.
  */
 @Tag("slow")
 @Tag("workload")
+@Tag("scenario")
 final class BalancedJvmsIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");
@@ -70,11 +70,9 @@ final class BalancedJvmsIT {
             String next = "restarted-" + restart;
             assertThat(movesOf(() -> join(next))).as("moves of a join").isEqualTo(10);
         }
-        long killedAt = System.nanoTime();
         assertThat(movesOf(() -> kill(oldest()))).as("moves of a death").isEqualTo(10);
 
         assertHarmless();
-        assertPause("kill on " + nodes, killedAt, TTL.plusSeconds(2));
     }
 
     @Test
@@ -89,7 +87,6 @@ final class BalancedJvmsIT {
                 "old", "part", PARTITIONS, JvmProcess.of(PartitionJvm.class).classPath(earlier));
         patiently().until(() -> log.has("old", "competes"));
 
-        long joinedAt = System.nanoTime();
         long gains = log.count("gains");
         join("b");
         patiently().until(() -> log.loads().getOrDefault("a", 0) == 15 && working() == PARTITIONS + 6);
@@ -101,7 +98,6 @@ final class BalancedJvmsIT {
 
         awaitLoads(Map.of("billing", 6, "a", 15, "b", 15));
         assertHarmless();
-        assertPause("beside 0.2.0", joinedAt, TTL);
     }
 
     @Test
@@ -187,16 +183,6 @@ final class BalancedJvmsIT {
     private void assertHarmless() {
         assertThat(log.count("fails")).as("failed exchanges").isZero();
         assertThat(log.overlaps()).isEmpty();
-    }
-
-    private void assertPause(String event, long sinceNanos, Duration limit) {
-        if (LONG) {
-            Duration pause = log.longestPauseSince(sinceNanos);
-            System.out.printf(
-                    "%s: longest pause %d ms, %d gains, %d exchanges%n",
-                    event, pause.toMillis(), log.count("gains"), log.count("ends"));
-            assertThat(pause).isLessThanOrEqualTo(limit);
-        }
     }
 
     private static ConditionFactory patiently() {

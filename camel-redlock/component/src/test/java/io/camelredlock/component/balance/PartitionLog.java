@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.balance;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,19 +65,6 @@ final class PartitionLog {
             }
         });
         return overlaps;
-    }
-
-    /** The longest time, from that moment on, until a namespace that changed hands began an exchange on its new member. */
-    Duration longestPauseSince(long nanos) {
-        Map<String, Entry> latest = new HashMap<>();
-        long longest = 0;
-        for (Entry entry : inOrder("begins", "ends").toList()) {
-            Entry before = latest.put(entry.namespace(), entry);
-            if (before != null && !before.member().equals(entry.member())) {
-                longest = Math.max(longest, entry.nanos() - Math.max(nanos, before.nanos()));
-            }
-        }
-        return Duration.ofNanos(longest);
     }
 
     private synchronized Stream<Entry> inOrder(String... kinds) {

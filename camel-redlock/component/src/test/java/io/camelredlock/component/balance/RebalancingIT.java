@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Twelve namespaces that Camel's rebalancing service spreads over the members. */
 @Tag("slow")
+@Tag("scenario")
 final class RebalancingIT {
 
     @RegisterExtension

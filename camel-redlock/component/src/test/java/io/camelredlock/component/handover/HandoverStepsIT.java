@@ -41,8 +41,8 @@ final class HandoverStepsIT {
 
     @BeforeEach
     void startContexts(RedisNodes nodes) throws Exception {
-        giver = start(new LockContext(nodes));
-        taker = start(new LockContext(nodes));
+        giver = start(new LockContext(nodes).withShortTtl());
+        taker = start(new LockContext(nodes).withShortTtl());
     }
 
     private static LockContext start(LockContext locks) throws Exception {
@@ -196,7 +196,7 @@ final class HandoverStepsIT {
 
     @Test
     void refusesAForeignLease(RedisNodes nodes) throws Exception {
-        LockContext stranger = new LockContext(nodes);
+        LockContext stranger = new LockContext(nodes).withShortTtl();
         stranger.component().getConfiguration().setNodes(nodes.get(0).address());
         try (stranger) {
             start(stranger); // first, because a handed-over lease expires soon

@@ -12,7 +12,6 @@ import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TwoMembers;
 import io.camelredlock.testkit.NodeLinks;
@@ -122,7 +121,6 @@ final class ClusterMembersIT extends TwoMembers {
             RedlockComponent component = new RedlockComponent();
             component.getConfiguration().setNodes(nodes.addresses());
             component.getConfiguration().setTtl(TTL.toMillis());
-            component.getConfiguration().setDriftFactor(LockContext.DRIFT_FACTOR);
             observer.addComponent("redlock", component);
             observer.addRoutes(new RouteBuilder() {
                 @Override

@@ -66,7 +66,7 @@ final class OutageIT {
 
     @Test
     void aFrozenNodeDoesNotBlockTheStop(RedisNodes nodes) throws Exception {
-        try (TestMember a = patient(nodes.addresses())) {
+        try (TestMember a = withDefaults(nodes.addresses())) {
             RedlockClusterView view = a.leading("orders");
             nodes.get(0).freeze();
 
@@ -74,7 +74,7 @@ final class OutageIT {
 
             await().atMost(SOON).until(stop::isDone);
             assertThat(view.getLocalMember().isLeader()).isFalse();
-            await().atMost(TTL.dividedBy(2)) // long before they expire
+            await().atMost(SOON.dividedBy(2)) // before they can expire
                     .until(() -> nodes.all().subList(1, 3).stream()
                             .allMatch(node -> node.keys("*orders").isEmpty()));
         }
@@ -84,7 +84,7 @@ final class OutageIT {
     void aStopWaitsForDistantNodes(RedisNodes nodes) throws Exception {
         NodeLinks links = nodes.links();
         links.delay(Duration.ofMillis(30));
-        try (TestMember a = patient(links.addresses())) {
+        try (TestMember a = withDefaults(links.addresses())) {
             a.leading("orders");
         }
         assertThat(nodes.stream().filter(node -> node.keys("*orders").isEmpty()).count())
@@ -138,11 +138,8 @@ final class OutageIT {
         }
     }
 
-    /** Uses the longest nodeTimeout, so that the release reaches the nodes on a busy machine. */
-    private static TestMember patient(String nodes) throws Exception {
-        TestMember member = TestMember.of(nodes, "a");
-        member.service.setNodeTimeout(TTL.dividedBy(4).toMillis());
-        return member.start();
+    private static TestMember withDefaults(String nodes) throws Exception {
+        return TestMember.of(nodes, "a").withDefaultTtl().start();
     }
 
     private static void start(TestMember member) {

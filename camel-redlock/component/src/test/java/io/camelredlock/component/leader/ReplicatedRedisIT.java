@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 /** {@code master:} routes of two camel-main applications on replicated Redis, configured by properties alone. */
 @Tag("after-camel-4.14")
 @Tag("slow")
+@Tag("scenario")
+@Tag("smoke")
 final class ReplicatedRedisIT {
 
     private static final Duration FAIL_OVER = Duration.ofSeconds(60);
@@ -54,11 +56,16 @@ final class ReplicatedRedisIT {
     }
 
     @Test
-    void workMovesToTheOtherMemberOnARedisCluster() throws Exception {
+    void workGoesOnWhenAShardFailsOverAndMovesWhenItsMemberStops() throws Exception {
         try (RedisNodes nodes = RedisNodes.builder().cluster().password("data").start();
                 CamelContext a = member(nodes);
                 CamelContext b = member(nodes)) {
             await().atMost(FAIL_OVER).until(() -> !tokens.isEmpty());
+
+            RedisNode old = nodes.get(0);
+            assertThat(nodes.replication().failOver(0)).isNotSameAs(old);
+            int done = tokens.size();
+            await().atMost(FAIL_OVER).until(() -> tokens.size() > done && (leads(a) || leads(b)));
             long before = lastToken();
 
             (leads(a) ? a : b).stop();

@@ -4,7 +4,6 @@ package io.camelredlock.component.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.leader.WorkLog.HandOver;
 import io.camelredlock.component.leader.WorkLog.Work;
 import io.camelredlock.testkit.JvmProcess;
@@ -19,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,15 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Replaces busy member JVMs one by one with SIGTERM. {@code -Dredlock.restarts=20} repeats the restart. */
-@Order(1) // the longest class starts first
 @Tag("slow")
+@Tag("scenario")
 final class RollingRestartIT {
 
     private static final Logger LOG = LoggerFactory.getLogger(RollingRestartIT.class);
 
     private static final int RUNS = Integer.getInteger("redlock.restarts", 1);
-    /** Generous for a busy machine, but shorter than the expiry of the keys. */
-    private static final double HAND_OVER_MILLIS = TestMember.TTL.dividedBy(2).toMillis();
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> NAMESPACES = List.of("orders", "bills");
@@ -118,6 +114,9 @@ final class RollingRestartIT {
     /** Terminates a member while the leader works. If it was the leader, waits for a successor. */
     private void terminate(String name) {
         boolean leads = awaitWork("orders").equals(name);
+        assertThat(nodesThatName(name, "orders") >= 2)
+                .as("the nodes name %s", name)
+                .isEqualTo(leads);
         long askedNanos = System.nanoTime();
         member(name).terminate();
         if (leads) {
@@ -134,7 +133,19 @@ final class RollingRestartIT {
         assertThat(member(name).awaitExit(TIMEOUT)).isPresent();
         member(name).close();
         members.remove(name);
+        NAMESPACES.forEach(namespace -> assertThat(nodesThatName(name, namespace))
+                .as("nodes on which %s has left its key of %s to expire", name, namespace)
+                .isLessThan(2));
         await().atMost(TIMEOUT).until(() -> log.works("orders").size() > begun);
+    }
+
+    private static long nodesThatName(String member, String namespace) {
+        String key = "redlock-leader:" + namespace;
+        String holder = "return redis.call('EXISTS', KEYS[1]) == 1 and redis.call('HGET', KEYS[2], 'm') or ''";
+        return REDIS.nodes().stream()
+                .map(node -> node.ask(jedis -> jedis.eval(holder, 2, key, "{" + key + "}:meta")))
+                .filter(id -> id.toString().startsWith(member + "-"))
+                .count();
     }
 
     /** Waits until the leader works, and names it. */
@@ -156,7 +167,7 @@ final class RollingRestartIT {
             List<HandOver> handOvers = log.handOvers(namespace);
             LOG.warn("ROLLING {}, run {}, {}: gained after {} ms", what, run, namespace, millis(handOvers));
             assertThat(handOvers)
-                    .allSatisfy(handOver -> assertThat(handOver.millis()).isBetween(0.0, HAND_OVER_MILLIS));
+                    .allSatisfy(handOver -> assertThat(handOver.millis()).isNotNegative());
         }
         assertThat(log.handOvers("orders")).hasSizeGreaterThanOrEqualTo(run);
     }

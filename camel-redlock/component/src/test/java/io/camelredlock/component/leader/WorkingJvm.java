@@ -29,10 +29,7 @@ final class WorkingJvm {
     }
 
     private void run(String nodes, Duration stopTime) throws Exception {
-        TestMember member = TestMember.of(nodes, name);
-        // Several JVMs that start at once can stall each other for seconds.
-        member.service.setTtl(10_000);
-        member.service.setNodeTimeout(2_000L);
+        TestMember member = TestMember.of(nodes, name).withDefaultTtl();
         member.context.addComponent("slow", new SlowStopComponent(stopTime));
         Runtime.getRuntime().addShutdownHook(new Thread(member::close));
         member.route(work("orders", LONG)).route(work("bills", SHORT)).start();

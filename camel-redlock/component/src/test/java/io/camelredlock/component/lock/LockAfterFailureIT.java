@@ -30,7 +30,7 @@ final class LockAfterFailureIT extends OneLockContext {
 
     @BeforeEach
     void bindLoss(RedisNodes nodes) {
-        locks.context.getRegistry().bind("lose", loseTheLock(nodes));
+        locks.withShortTtl().context.getRegistry().bind("lose", loseTheLock(nodes));
     }
 
     private static Processor loseTheLock(RedisNodes nodes) {

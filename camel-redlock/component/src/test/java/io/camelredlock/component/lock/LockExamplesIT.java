@@ -74,11 +74,7 @@ final class LockExamplesIT {
 
     @BeforeEach
     void configure(RedisNodes nodes) {
-        main.setInitialProperties(Map.of(
-                "camel.component.redlock.nodes", nodes.addresses(),
-                "camel.component.redlock.driftFactor", String.valueOf(LockContext.DRIFT_FACTOR),
-                "camel.component.redlock.nodeTimeout",
-                        "2500")); // some examples make only one attempt, and the machine may be busy
+        main.setInitialProperties(Map.of("camel.component.redlock.nodes", nodes.addresses()));
     }
 
     @AfterEach

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,11 @@ import org.junit.jupiter.api.Test;
 final class LockLossIT extends OneLockContext {
 
     private final CompletableFuture<Lease> lease = new CompletableFuture<>();
+
+    @BeforeEach
+    void shortenTheTtl() {
+        locks.withShortTtl();
+    }
 
     /** A long step under the lock. */
     private Processor work() {

@@ -13,6 +13,7 @@ import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
@@ -91,7 +92,8 @@ final class LockStepsIT extends OneLockContext {
         assertThat(header(done, RedlockConstants.ACQUIRED)).isEqualTo(true);
         assertThat(header(done, RedlockConstants.RESOURCE)).isEqualTo("orders");
         assertThat((Long) header(done, RedlockConstants.FENCING_TOKEN)).isPositive();
-        assertThat((Long) header(done, RedlockConstants.REMAINING)).isBetween(1L, LockContext.TTL.toMillis());
+        assertThat((Long) header(done, RedlockConstants.REMAINING))
+                .isBetween(1L, RedlockOptions.defaults().ttl().toMillis());
         locks.awaitFree("orders");
     }
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated("keeps all cores busy")
 @Tag("slow")
+@Tag("scenario")
 final class SoakIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");
@@ -57,7 +58,7 @@ final class SoakIT {
 
             members.forEach(Member::awaitDone);
             assertThat(members).as("no engine extends anything").allSatisfy(Member::holdsNothing);
-            await().atMost(SoakMember.TTL.plusSeconds(1))
+            await().atMost(LONGEST)
                     .untilAsserted(() -> assertThat(held(nodes))
                             .as("held with the engines alive, so that what is extended shows")
                             .isEmpty());

@@ -24,8 +24,6 @@ final class TwoComponentsIT extends OneLockContext {
         RedlockConfiguration configuration = second.getConfiguration();
         configuration.setNodes(nodes.addresses());
         configuration.setKeyPrefix("second:");
-        configuration.setTtl(LockContext.TTL.toMillis());
-        configuration.setDriftFactor(LockContext.DRIFT_FACTOR);
         locks.context.addComponent("locks", second);
     }
 

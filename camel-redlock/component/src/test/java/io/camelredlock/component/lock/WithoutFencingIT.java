@@ -27,12 +27,7 @@ final class WithoutFencingIT {
     void omitsTheFencingHeader(RedisNodes nodes) throws Exception {
         JedisOptions connection =
                 JedisOptions.builder().nodes(nodes.addresses()).build();
-        RedlockOptions rules = RedlockOptions.builder()
-                .ttl(LockContext.TTL)
-                .driftFactor(LockContext.DRIFT_FACTOR)
-                .nodeTimeout(LockContext.NODE_TIMEOUT)
-                .fencing(false)
-                .build();
+        RedlockOptions rules = RedlockOptions.builder().fencing(false).build();
         try (LockContext locks = new LockContext(nodes);
                 Redlock plain = JedisRedlock.connect(connection, rules)) {
             locks.start(new RouteBuilder() {

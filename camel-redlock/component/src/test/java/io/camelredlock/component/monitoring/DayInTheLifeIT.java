@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that the log is only its own.
  */
 @Tag("slow")
+@Tag("scenario")
 final class DayInTheLifeIT {
 
     /** Allows for a ttl and a takeover wait on a busy machine. */

@@ -11,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterView;
-import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
@@ -64,7 +63,6 @@ final class ManagementIT {
         service.setNodes(nodes.addresses());
         service.setKeyPrefix(id + ":");
         service.setTtl(TTL.toMillis());
-        service.setDriftFactor(LockContext.DRIFT_FACTOR);
         return service;
     }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Tag("workload")
+@Tag("scenario")
 final class PermitsAcrossJvmsIT {
 
     private static final boolean LONG = Boolean.getBoolean("redlock.long");
