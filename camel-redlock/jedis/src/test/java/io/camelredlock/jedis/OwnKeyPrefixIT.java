@@ -39,6 +39,7 @@ final class OwnKeyPrefixIT {
 
     @Test
     @Tag("slow")
+    @Tag("scenario")
     void theFirstLockDoesNotWaitInACluster() throws Exception {
         try (RedisNodes cluster = RedisNodes.builder().cluster().start()) {
             assertLocks(on(cluster.addresses()).keyPrefix("shop:"));

@@ -11,32 +11,13 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import io.camelredlock.testkit.RedlockContract;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
 
 /** The engine over Jedis keeps the contract on every topology and backend, and with a minority of failed nodes. */
-@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 final class RedlockContractIT {
-
-    /** Some tests need Sentinels that have run for a minute (S-M5), so these start first and are used last. */
-    @AutoClose
-    private static RedisNodes sentinelGroup;
-
-    @BeforeAll
-    static void startSentinels() {
-        sentinelGroup = nodes().sentinel().start();
-    }
 
     private static RedisNodesExtension embedded(int nodes) {
         return on(RedisBackend.EMBEDDED, nodes);
@@ -97,23 +78,18 @@ final class RedlockContractIT {
 
     @Nested
     @Tag("slow")
+    @Tag("scenario")
     final class InARedisCluster extends OverJedis {
         @RegisterExtension
         static final RedisNodesExtension REDIS = RedisNodesExtension.of(nodes().cluster());
     }
 
     @Nested
-    @Order(Integer.MAX_VALUE)
     @Tag("slow")
+    @Tag("scenario")
     final class BehindSentinel extends OverJedis {
         @RegisterExtension
-        static final ParameterResolver REDIS = new TypeBasedParameterResolver<RedisNodes>() {
-            @Override
-            public RedisNodes resolveParameter(ParameterContext parameter, ExtensionContext context) {
-                sentinelGroup.recover();
-                return sentinelGroup;
-            }
-        };
+        static final RedisNodesExtension REDIS = RedisNodesExtension.of(nodes().sentinel());
     }
 
     @Nested
@@ -144,6 +120,7 @@ final class RedlockContractIT {
 
     @Nested
     @Tag("slow")
+    @Tag("scenario")
     final class InContainers extends OverJedis {
         @RegisterExtension
         static final RedisNodesExtension REDIS = on(RedisBackend.CONTAINERS, 3);

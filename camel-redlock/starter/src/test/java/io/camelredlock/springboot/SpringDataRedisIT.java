@@ -30,6 +30,8 @@ final class SpringDataRedisIT {
             RedisNodes.builder().backend(RedisBackend.EMBEDDED).password("secret");
 
     @Test
+    @Tag("slow")
+    @Tag("scenario")
     void leadsOnSentinel() {
         try (RedisNodes nodes = redis.sentinel().sentinelPassword("other").start()) {
             assertLeads(
@@ -40,6 +42,8 @@ final class SpringDataRedisIT {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("scenario")
     void leadsOnRedisCluster() {
         try (RedisNodes nodes = redis.cluster().start()) {
             assertLeads("spring.data.redis.cluster.nodes=" + hosts(nodes), "spring.data.redis.database=2");

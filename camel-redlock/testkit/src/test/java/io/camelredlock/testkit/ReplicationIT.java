@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 @Tag("slow")
+@Tag("scenario")
 final class ReplicationIT {
 
     private static final String KEY = "{um}key";

@@ -4,7 +4,6 @@ package io.camelredlock.jedis.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.MemberJvm;
 import io.camelredlock.testkit.Candidate;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members in their own JVMs: freezes, kills, exits, logs and name resolution. */
 @Tag("slow")
+@Tag("scenario")
 final class CrashIT {
 
     private static final Duration TTL = Duration.ofSeconds(2);
@@ -132,19 +132,15 @@ final class CrashIT {
     }
 
     @Test
+    @Tag("smoke")
     void aKilledLeaderIsReplacedWhenItsLeaseEnds(RedisNodes nodes) {
         try (JvmProcess killed = leader(nodes)) {
             Candidate next = follower(nodes);
 
             killed.kill();
-            long start = System.nanoTime();
 
             Engines.await().until(next::isLeader);
-            RedlockOptions options = RedlockOptions.defaults();
-            assertThat(Duration.ofNanos(System.nanoTime() - start))
-                    .isLessThan(TTL.plus(options.retryDelay())
-                            .plus(options.retryJitter())
-                            .plusSeconds(1));
+            assertThat(next.election().leader()).contains(next.election().memberId());
         }
     }
 

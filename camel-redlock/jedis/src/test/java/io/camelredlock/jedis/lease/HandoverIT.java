@@ -58,6 +58,7 @@ final class HandoverIT {
 
     @Test
     @Tag("slow")
+    @Tag("scenario")
     void theAdoptedLeaseSurvivesTheGiversDeath(RedisNodes nodes) {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (JvmProcess giver = JvmProcess.of(MemberJvm.class)

@@ -78,6 +78,8 @@ final class LeaseLeaksIT {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("scenario")
     void aThousandElectionsNeedNoThreadEachAndLittleHeap(RedisNodes nodes) {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (JvmProcess jvm = JvmProcess.of(ThousandElections.class)

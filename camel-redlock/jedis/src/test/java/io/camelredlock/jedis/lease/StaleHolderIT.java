@@ -22,6 +22,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's fenced resources refuse a holder that has lost its lease unawares. */
+@Tag("slow")
+@Tag("scenario")
 final class StaleHolderIT {
 
     private static final Duration TTL = Duration.ofSeconds(1);

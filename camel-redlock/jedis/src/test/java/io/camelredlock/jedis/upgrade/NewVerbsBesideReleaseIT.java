@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Marks and the operator's commands work on every topology, beside a member of 0.2.0 and as the ACL user of its manual. */
 @Tag("slow")
+@Tag("scenario")
 final class NewVerbsBesideReleaseIT {
 
     @TestFactory

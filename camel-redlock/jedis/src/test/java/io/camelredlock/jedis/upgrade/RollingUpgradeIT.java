@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** A deployment goes from 0.2.0 or 0.3.0 to today's classes and back, member by member, on each topology. */
 @Tag("slow")
+@Tag("scenario")
 final class RollingUpgradeIT {
 
     private static final String DEFAULTS = "ttl=default";

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  * the other. That holder is cut off, so it works until its lease ends, and a wait that is too short shows as two owners.
  */
 @Tag("slow")
+@Tag("scenario")
 final class ShortWaitsBesideReleaseIT {
 
     private static final String LOCK_KEY = "redlock:" + PortableMember.LOCK;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Members of each earlier release share three independent nodes with today's. */
 @Tag("slow")
+@Tag("scenario")
 final class SideBySideIT {
 
     private static final String CLASSIC = "takeover=CLASSIC";

@@ -22,6 +22,7 @@ import org.testcontainers.containers.GenericContainer;
 @Import(LocalImage.class)
 @SpringBootTest(properties = {"camel.cluster.redlock.enabled=true", "camel.cluster.redlock.takeover=classic"})
 @DirtiesContext
+@Tag("scenario")
 class ContainerShopIT {
 
     @TestConfiguration(proxyBeanMethods = false)

@@ -16,6 +16,5 @@ final class ShortLeases {
         cluster.setTtl(TTL.toMillis());
         cluster.setMaxTtl(TTL.toMillis());
         cluster.setStepDownMargin(STEP_DOWN_MARGIN.toMillis());
-        cluster.setDriftFactor(0.05); // tolerates the slow replies of a busy machine
     }
 }

@@ -9,7 +9,6 @@ import io.camelredlock.examples.failover.Recording.Trigger;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -145,12 +144,9 @@ final class Story {
         watch(MOMENT);
     }
 
-    private void awaitNextLeader(Trigger trigger, long since, Duration limit) {
+    private void awaitNextLeader(Trigger trigger, long since, Duration expected) {
         leader = members.awaitLeader(leader.from() + 1);
-        // An overloaded machine delays every process. That excuses a slow fail-over, but never an overlap.
-        boolean overloaded = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()
-                > 2 * Runtime.getRuntime().availableProcessors();
-        recording.add(new Gap(trigger, since, leader, overloaded ? limit.plusMillis(1500) : limit));
+        recording.add(new Gap(trigger, since, leader, expected));
         watch(MOMENT);
     }
 

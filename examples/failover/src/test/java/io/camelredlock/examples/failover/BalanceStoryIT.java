@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A short ttl halves the time of the run. {@code -Dredlock.long=true} keeps the default. */
 @Tag("slow")
+@Tag("scenario")
 class BalanceStoryIT {
 
     private static final Path PICTURE = Path.of("target/failover-balance.svg");

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The example must be able to fail. More runs: {@code -Dfailover.broken.runs=10}. */
 @Tag("slow")
+@Tag("scenario")
 class BrokenSafetyIT {
 
     private static final Pattern OVERLAPS = Pattern.compile("\"overlaps\":(\\d+)");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("scenario")
 class FailoverIT {
 
     private static final Path PAGE = Path.of("target/failover.html");
@@ -26,7 +27,7 @@ class FailoverIT {
     }
 
     @Test
-    void oneOwnerAtATimeAndEveryFailoverInTime() {
+    void oneOwnerAtATimeAndANewOneAfterEachFault() {
         assertThat(run.exitStatus()).as("exit status").hasValue(0);
         assertThat(run.lastLine())
                 .startsWith("RESULT {\"nodes\":5,\"members\":3,\"faults\":5,\"failovers\":3,\"overlaps\":0,")

@@ -52,15 +52,19 @@ class RecordingTest {
     }
 
     @Test
-    void aLateLeaderFailsTheRunAndThePageSaysWhy() throws IOException {
+    void thePageNamesALateLeaderAndEachProblem() throws IOException {
         Term next = new Term("<B>", 2, recording.start, recording.start);
         recording.add(new Gap(Trigger.STOP, next.from() - 250_000_000, next, Duration.ofMillis(250)));
-        assertThat(Picture.page("Redis", recording, 0)).contains("verdict passed");
+        assertThat(Picture.page("Redis", recording, 0)).contains("expected within 250 ms");
 
         recording.add(new Gap(Trigger.STOP, next.from() - 251_000_000, next, Duration.ofMillis(250)));
+        assertThat(Picture.page("Redis", recording, 0))
+                .contains("verdict passed", "led 251 ms after the stop (later than the expected 250 ms)");
+
+        recording.check(false, "<B> lost its lease");
 
         assertThat(Picture.page("Redis", recording, 0))
-                .contains("verdict failed", "too late: &lt;B> led 251 ms after the stop")
+                .contains("verdict failed", "&lt;B> lost its lease")
                 .doesNotContain("$", "<script", "http");
     }
 }

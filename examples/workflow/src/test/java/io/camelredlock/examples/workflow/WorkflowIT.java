@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The example, run as a user would run it. */
 @Tag("slow")
+@Tag("scenario")
 class WorkflowIT {
 
     private static final Duration LONGEST = Duration.ofMinutes(3);

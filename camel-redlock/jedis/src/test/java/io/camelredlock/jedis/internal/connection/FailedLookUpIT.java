@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The JVM remembers a failed look-up for 10 s, which is as long as a node votes without a new connection (S-D2). */
 @Tag("slow")
+@Tag("scenario")
 final class FailedLookUpIT {
 
     private static final String HOSTS_FILE = "jdk.net.hosts.file";

@@ -29,6 +29,7 @@ import redis.clients.jedis.Jedis;
 
 /** A Sentinel group and a cluster whose servers speak TLS themselves. */
 @Tag("slow")
+@Tag("scenario")
 class WitnessTlsIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -81,6 +81,8 @@ final class MixedTtlIT {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("scenario")
     void refusesALongerTtlBesideAMemberOfTheFirstRelease() {
         String settings = "nodes=" + nodes.addresses() + " clusterId=test ttl=10000";
         try (VersionedMember released = VersionedMember.released(new OwnershipLog(), settings)) {

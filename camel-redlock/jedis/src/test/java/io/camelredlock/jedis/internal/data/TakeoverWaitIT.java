@@ -31,6 +31,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** On one server with default options, a new holder waits only if a lock may have been lost, and no longer than that lock lasts (S-T). */
 @Tag("slow")
+@Tag("scenario")
 final class TakeoverWaitIT {
 
     private static final Duration PAUSE = Duration.ofSeconds(7);

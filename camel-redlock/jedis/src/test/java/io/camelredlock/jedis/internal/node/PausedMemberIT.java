@@ -25,6 +25,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A reply that arrives while the member's own process is paused is not late. */
 @Tag("servers")
+@Tag("slow")
+@Tag("scenario")
 class PausedMemberIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -21,10 +21,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes that stand behind twemproxy (S-N4); skipped where there is none. */
+@Tag("slow")
+@Tag("scenario")
 class ProxyIT {
 
     private static final Duration TTL = Duration.ofSeconds(3);

@@ -23,6 +23,7 @@ import redis.clients.jedis.Jedis;
 
 /** Routine work on real Sentinels and clusters, with default options. {@link Members} fails a scenario in which two lead at once. */
 @Tag("slow")
+@Tag("scenario")
 class MaintenanceIT {
 
     /** Without a majority, a leadership would end within this time. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Finished work stays done when a replica replaces its master. */
 @Tag("slow")
+@Tag("scenario")
 class MarksAfterFailoverIT {
 
     @TestFactory

@@ -24,6 +24,7 @@ import redis.clients.jedis.Jedis;
 /** Fail-overs and resharding of real clusters. {@link Members} fails a scenario in which two lead at once. */
 @SuppressWarnings("EnumOrdinal") // Spreads the faults over the shards.
 @Tag("slow")
+@Tag("scenario")
 class RedisClusterIT {
 
     @TestFactory

@@ -9,10 +9,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Runs scenarios side by side, because they mostly wait for timeouts. {@code -Dtopology.runs=20} repeats each. */
+/**
+ * Runs scenarios side by side, because they mostly wait for timeouts. {@code -Dtopology.alone=true} runs one at a time, and
+ * {@code -Dtopology.runs=20} repeats each.
+ */
 public final class Scenarios {
 
     /** One test, which starts and stops its own servers. */
@@ -22,6 +27,9 @@ public final class Scenarios {
 
     private static final int AT_ONCE = 5;
 
+    /** JUnit's default timeout does not cover dynamic tests. */
+    private static final int TIMEOUT_MINUTES = 10;
+
     private final ExecutorService threads;
     private final List<DynamicTest> tests = new ArrayList<>();
 
@@ -30,7 +38,7 @@ public final class Scenarios {
     }
 
     public Scenarios(int atOnce) {
-        threads = Executors.newFixedThreadPool(atOnce);
+        threads = Executors.newFixedThreadPool(Boolean.getBoolean("topology.alone") ? 1 : atOnce);
     }
 
     /** Starts the scenario, unless {@code -Dtopology.only} is set and is no part of its name. */
@@ -53,7 +61,10 @@ public final class Scenarios {
 
     private static void join(Future<String> result) throws Throwable {
         try {
-            result.get();
+            result.get(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        } catch (TimeoutException hung) {
+            result.cancel(true);
+            throw hung;
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof NotPossibleHereException missing) {
                 Assumptions.abort(missing.toString());

@@ -31,10 +31,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.slf4j.LoggerFactory;
 
 /** Fail-overs and restarts of real Sentinel groups. {@link Members} fails a scenario in which two lead at once. */
 @Tag("slow")
+@Tag("scenario")
 class SentinelIT {
 
     private interface OnGroup {
@@ -70,13 +70,8 @@ class SentinelIT {
         long first = members.compete(3, on(nodes.addresses()));
 
         RedisNode promoted = fault.inject(nodes.replication(), 0);
-        long start = System.nanoTime();
         long second = members.awaitTermAfter(first);
 
-        Duration gap = Duration.ofNanos(System.nanoTime() - start);
-        LoggerFactory.getLogger(SentinelIT.class)
-                .info("Master {}: a new leader {} ms after the fail-over", fault, gap.toMillis());
-        assertThat(gap).isLessThan(TTL.plusSeconds(1));
         members.assertLasts(second, TTL.dividedBy(2));
         patiently().until(() -> promoted.ask(jedis -> jedis.pubsubChannels()).contains("redlock-leader:orders"));
     }

@@ -36,6 +36,8 @@ import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.RedisCredentialsProvider;
 
 /** Permissions, credentials, traffic and mistakes in the configuration, on each topology. */
+@Tag("slow")
+@Tag("scenario")
 class WitnessAccessIT {
 
     private interface AsUser {

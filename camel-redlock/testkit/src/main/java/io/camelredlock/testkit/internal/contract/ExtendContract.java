@@ -39,15 +39,13 @@ public interface ExtendContract extends Contract {
 
     @Test
     default void l102_extensionNeverGrowsALeaseBeyondOneTtl() {
-        // In a cluster, a mandate shortens a lease of maxTtl (S-M2), and a node that granted late then gets only what
-        // is left.
-        Redlock redlock = setting().engine(AcquireContract::upToOneMinute);
+        Redlock redlock = setting().engine();
+        assertThat(redlock.options().maxTtl()).isEqualTo(Fixture.TTL);
         Lease lease = redlock.tryAcquire("orders").orElseThrow();
         for (int i = 0; i < 100; i++) {
-            long start = System.nanoTime();
             assertThat(lease.extend(Fixture.TTL)).isLessThan(Fixture.TTL);
             if (i % 33 == 0) {
-                setting().assertKeptFor(Fixture.TTL, "orders", start);
+                setting().assertKeptAsLongAs(lease, Fixture.TTL, "orders");
             }
         }
     }

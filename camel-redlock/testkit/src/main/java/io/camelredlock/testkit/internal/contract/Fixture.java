@@ -204,6 +204,22 @@ public class Fixture implements AutoCloseable {
         }
     }
 
+    /**
+     * A quorum keeps the lock for as long as the lease trusts it, and no node for more than the ttl. The nodes may get less than the
+     * ttl, because a mandate shortens a lease of {@code maxTtl} (S-M2).
+     */
+    void assertKeptAsLongAs(Lease lease, Duration ttl, String resource) {
+        List<Long> kept =
+                answering.stream().map(node -> node.pttl(key(node, resource))).toList();
+        long trusted = lease.remaining().toMillis();
+        assertThat(trusted).isPositive();
+        assertThat(kept).as("PTTL of %s", resource).allMatch(millis -> millis <= ttl.toMillis());
+        assertThat(kept)
+                .as("PTTL of %s, trusted for %d ms", resource, trusted)
+                .filteredOn(millis -> millis >= trusted)
+                .hasSizeGreaterThanOrEqualTo(quorum());
+    }
+
     /** Waits until no answering node has these locks. */
     void assertGone(String... resources) {
         for (String resource : resources) {
