@@ -53,6 +53,9 @@
     <!-- The JVMs that share the unit tests of a module, and those that share its integration tests. -->
     <unit.forks>1</unit.forks>
     <it.forks>1</it.forks>
+    <!-- No test can hang the build. The limit of a fork, in seconds, covers what JUnit cannot time out. -->
+    <test.timeout>5 m</test.timeout>
+    <fork.timeout>1200</fork.timeout>
     <!-- In a short run, the optimizing compiler only takes a core from the tests. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
     <!-- -Dslow adds the tests with this tag. -->
@@ -309,9 +312,14 @@
               <include>**/*Test.java</include>
             </includes>
             <forkCount>${unit.forks}</forkCount>
+            <forkedProcessTimeoutInSeconds>${fork.timeout}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+              <!-- On its own thread, a test also times out if it ignores the interrupt. -->
+              <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
+              <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -324,9 +332,14 @@
               <include>**/*IT.java</include>
             </includes>
             <forkCount>${it.forks}</forkCount>
+            <forkedProcessTimeoutInSeconds>${fork.timeout}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+              <!-- On its own thread, a test also times out if it ignores the interrupt. -->
+              <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
+              <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -393,7 +406,7 @@
               <goals>
                 <goal>check</goal>
               </goals>
-              <phase>verify</phase>
+              <phase>validate</phase>
             </execution>
           </executions>
         </plugin>
@@ -423,7 +436,7 @@
               <goals>
                 <goal>check</goal>
               </goals>
-              <phase>verify</phase>
+              <phase>validate</phase>
             </execution>
           </executions>
         </plugin>
@@ -460,6 +473,20 @@
       </activation>
       <properties>
         <excludedGroups />
+        <fork.timeout>2700</fork.timeout>
+      </properties>
+    </profile>
+    <!-- The long forms of some tests take half an hour. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>redlock.long</name>
+        </property>
+      </activation>
+      <properties>
+        <test.timeout>40 m</test.timeout>
+        <fork.timeout>2700</fork.timeout>
       </properties>
     </profile>
     <!-- A test that is named on the command line runs even if it is slow. -->
@@ -496,6 +523,8 @@
       </activation>
       <properties>
         <argLine>-XX:+UseParallelGC</argLine>
+        <test.timeout>1 d</test.timeout>
+        <fork.timeout>86400</fork.timeout>
       </properties>
     </profile>
     <!-- Runs an example: builds its dependencies and skips the tests. -->
