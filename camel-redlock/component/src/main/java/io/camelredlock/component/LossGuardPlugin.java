@@ -2,6 +2,7 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.lock.LossGuard;
+import io.camelredlock.component.internal.lock.WorkEndSteps;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ContextServicePlugin;
 
@@ -14,5 +15,6 @@ public final class LossGuardPlugin implements ContextServicePlugin {
     @Override
     public void load(CamelContext camelContext) {
         LossGuard.addTo(camelContext);
+        WorkEndSteps.addTo(camelContext);
     }
 }

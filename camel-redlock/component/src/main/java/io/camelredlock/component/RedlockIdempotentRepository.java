@@ -2,7 +2,9 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.lock.LossGuard;
+import io.camelredlock.component.internal.lock.WorkEndSteps;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
+import io.camelredlock.component.internal.recipe.ListedKeys;
 import io.camelredlock.component.internal.recipe.ManagedRepository;
 import io.camelredlock.component.internal.recipe.RepositoryKeys;
 import io.camelredlock.component.internal.recipe.RepositoryRules;
@@ -75,14 +77,15 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
     }
 
     /**
-     * Takes the key for an exchange. In a route it waits until the key is done or free, and throws after the timeout.
+     * Takes the key for an exchange. In a route it waits until the key is done or free. It throws after the timeout,
+     * or sooner if two exchanges wait for each other's keys.
      * For the read lock of a file it behaves like {@link #add(String)}.
      *
      * @return false if the key is done, or if this exchange has taken it already
      */
     @Override
     public boolean add(Exchange exchange, String key) {
-        return keys().add(exchange, key);
+        return keys().add(exchange, key, WorkEndSteps.blockOf(this));
     }
 
     /**
@@ -95,10 +98,10 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
         return keys().tryAdd(null, key);
     }
 
-    /** Returns whether the key is done. */
+    /** Returns whether the key is done, or will be done when the transaction of the calling thread commits. */
     @Override
     public boolean contains(Exchange exchange, String key) {
-        return keys().once().isDone(key);
+        return keys().awaitsOwnCommit(key) || keys().once().isDone(key);
     }
 
     /** Returns whether the key is done, or in progress in this repository. */
@@ -107,7 +110,10 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
         return keys().isInProgress(key) || keys().once().isDone(key);
     }
 
-    /** Marks the key as done if this exchange has taken it. Logs a failure instead of throwing. */
+    /**
+     * Marks the key as done if this exchange has taken it. In a transaction, the mark follows the commit. Logs a failure
+     * instead of throwing.
+     */
     @Override
     public boolean confirm(Exchange exchange, String key) {
         return keys().confirm(exchange, key);
@@ -171,6 +177,9 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
                     context.resolvePropertyPlaceholders(name), retention, maxHold, timeout == null ? maxHold : timeout);
             RedlockComponent redlock =
                     context.getComponent(context.resolvePropertyPlaceholders(component), RedlockComponent.class);
+            if (redlock.isInit()) {
+                redlock.start(); // a split or multicast starts its steps before Camel starts the components
+            }
             created = new RepositoryKeys(settings, redlock.engine(), redlock.locks());
             keys = created;
         }
@@ -188,6 +197,7 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
             camelContext = context;
             context.addLifecycleStrategy(new Lifecycle());
             LossGuard.addTo(context);
+            WorkEndSteps.addTo(context);
         }
     }
 
@@ -248,6 +258,7 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
         public void onServiceAdd(CamelContext context, Service service, @Nullable Route route) {
             if (service instanceof Consumer && route != null) {
                 new RepositoryRules(RedlockIdempotentRepository.this, maxHold, route).check();
+                ListedKeys.keepFor(route, RedlockIdempotentRepository.this);
             }
         }
 

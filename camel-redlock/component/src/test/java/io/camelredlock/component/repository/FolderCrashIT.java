@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
@@ -33,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dredlock.topologies}. {@code -Dredlock.files} sets another number of files.
  */
 @Tag("slow")
+@Tag("scenario")
 @Tag("workload")
 final class FolderCrashIT {
 
@@ -77,7 +77,7 @@ final class FolderCrashIT {
                         .untilAsserted(() -> assertThat(unfinishedPerFolder()).isEmpty());
                 await().atMost(LIMIT).until(this::areMovedFoldersEmpty);
             }
-            await().atMost(RedlockOptions.builder().build().ttl())
+            await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(OnceMember.leasesOn(nodes)).isEmpty());
             killMembers();
         }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * kills on every topology, and on the logic of Camel's own Redis repository.
  */
 @Tag("slow")
+@Tag("scenario")
 @Tag("workload")
 final class KilledConsumersIT {
 

@@ -39,8 +39,6 @@ final class OnceMember implements AutoCloseable {
     /** For tests that wait for a lease to expire. */
     OnceMember withShortTtl() {
         component().getConfiguration().setTtl(LockContext.TTL.toMillis());
-        component().getConfiguration().setDriftFactor(LockContext.DRIFT_FACTOR);
-        component().getConfiguration().setNodeTimeout(LockContext.NODE_TIMEOUT.toMillis());
         return this;
     }
 

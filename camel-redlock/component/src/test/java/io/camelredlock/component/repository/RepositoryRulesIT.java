@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.CapturedLog;
 import io.camelredlock.testkit.RedisNodes;
@@ -31,6 +32,9 @@ final class RepositoryRulesIT {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
+
+    @RegisterExtension
+    static final JmsBroker BROKER = new JmsBroker();
 
     @TempDir
     static Path root;
@@ -93,6 +97,8 @@ final class RepositoryRulesIT {
     @CsvSource(delimiter = '|', textBlock = """
             file | readLock=idempotent&idempotentRepository=#once                                    | Set idempotentKey
             file | readLock=idempotent&idempotentRepository=#once&idempotentKey=${file:name}&preMove=x | preMove
+            file | readLock=idempotent&idempotentRepository=#once&noop=true&idempotent=false&maxMessagesPerPoll=5 | Remove maxMessagesPerPoll
+            file | readLock=changed&idempotent=true&idempotentRepository=#once&maxMessagesPerPoll=5&idempotentKey=${file:size} | while it grows
             sftp | inProgressRepository=#once&move=.done                                             | maxMessagesPerPoll
             sftp | inProgressRepository=#once&noop=true&maxMessagesPerPoll=5                         | noop=true
             ftp  | idempotentRepository=#once&noop=true&maxMessagesPerPoll=5                         | Set maxHold
@@ -102,6 +108,22 @@ final class RepositoryRulesIT {
                 .singleElement()
                 .asString()
                 .contains("Route 'files'", reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jms:accepted,1", "other:accepted,0"})
+    void warnsOfASendInTheTransactionOfTheConsumer(String target, int warnings) throws Exception {
+        member.context.addComponent("jms", BROKER.transacted());
+        member.context.addComponent("other", BROKER.component());
+
+        assertThat(warningsOf(r -> {
+                    r.from("jms:orders")
+                            .idempotentConsumer(r.body(), member.once)
+                            .to("direct:forward");
+                    r.from("direct:forward").to(target);
+                }))
+                .hasSize(warnings)
+                .allMatch(line -> line.contains("SYNCHRONIZATION_ALWAYS"));
     }
 
     @Test

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.UUID;
 import org.apache.camel.Exchange;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -127,6 +130,63 @@ final class SharedFolderIT extends TwoOnceMembers {
                 .process(work));
 
         soon().until(() -> journal.entries().containsAll(files));
+    }
+
+    @Test
+    void aFileThatGrowsDuringItsWorkStaysWithItsMember() throws Exception {
+        Path file = folder.resolve(FolderSetup.deliver(folder, 0, 1).get(0));
+        a.start(r -> r.from(uri(FILE_MOVE, "")).routeId("files").process(journal.workUntil(workMayEnd, "a")));
+        soon().until(() -> journal.has("a begins"));
+
+        Files.writeString(file, "more", StandardOpenOption.APPEND);
+        b.start(r -> r.from(uri(FILE_MOVE, "")).routeId("files").process(journal.step("b")));
+        awaitPolls(b);
+
+        assertThat(journal.entries()).containsExactly("a begins");
+    }
+
+    @Test
+    void aFileThatGrowsWhileTheReadLockWaitsRunsOnce() throws Exception {
+        Path file = Files.createFile(Files.createDirectories(folder).resolve("upload.txt"));
+        String options = FILE_NOOP.options.replace("=idempotent&", "=idempotent-changed&")
+                + "&readLockCheckInterval=50&readLockTimeout=60000";
+        startBoth(r -> r.from(uri("file", options)).routeId("files").process(work));
+        soon().until(() ->
+                !nodes.get(0).keys("*redlock-once:orders:upload.txt-0-*").isEmpty());
+
+        Files.move(Files.writeString(folder.resolve(".rest"), "whole"), file, StandardCopyOption.ATOMIC_MOVE);
+
+        awaitFinished(List.of("whole"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FILE_NOOP", "FTP_NOOP"})
+    void aRouteMayChangeTheFileName(FolderSetup setup) throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 2);
+        String key = setup == FILE_NOOP ? "" : "&idempotentKey=${file:name}-${file:size}-${file:modified}";
+
+        startBoth(r -> r.from(uri(setup, key))
+                .routeId("files")
+                .setHeader(Exchange.FILE_NAME, r.constant("output.json"))
+                .process(this::failFirst)
+                .process(work));
+
+        awaitFinished(files);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void theOptionsOfTheReadLockDecideOnTheMark(boolean removeOnCommit, boolean async) throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 1);
+        String options = "&readLockIdempotentReleaseDelay=100&readLockRemoveOnCommit=" + removeOnCommit
+                + "&readLockIdempotentReleaseAsync=" + async;
+
+        startBoth(r -> r.from(uri(FILE_MOVE, options)).routeId("files").process(work));
+
+        awaitFinished(files);
+        assertThat(nodes.stream()
+                        .anyMatch(node -> !node.keys("redlock-done:orders:*").isEmpty()))
+                .isEqualTo(!removeOnCommit);
     }
 
     @Test

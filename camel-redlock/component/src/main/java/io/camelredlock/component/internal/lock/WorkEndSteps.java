@@ -3,8 +3,10 @@ package io.camelredlock.component.internal.lock;
 
 import java.util.Optional;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.NamedNode;
+import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.processor.SendDynamicProcessor;
@@ -12,24 +14,36 @@ import org.apache.camel.processor.SendProcessor;
 import org.apache.camel.processor.errorhandler.ErrorHandlerSupport;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.IdempotentRepository;
+import org.apache.camel.spi.InterceptStrategy;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps the steps whose end {@link WorkEnd} must see, because Camel reports none of them. */
-public final class WorkEndSteps {
+public final class WorkEndSteps implements InterceptStrategy, Ordered {
 
     /** An idempotentConsumer asks its repository first of all, on the thread that entered it. */
     private static final ThreadLocal<@Nullable Block> ENTERING = new ThreadLocal<>();
 
     private WorkEndSteps() {}
 
-    /**
-     * Returns any other kind of step unchanged.
-     *
-     * @param plain the step as Camel created it
-     * @param step the same step in the wrappers that it has so far
-     */
-    static Processor around(NamedNode definition, Processor plain, Processor step) {
+    /** Applies to the routes that are created from now on. */
+    public static void addTo(CamelContext context) {
+        if (context.getCamelContextExtension().getInterceptStrategies().stream()
+                .noneMatch(WorkEndSteps.class::isInstance)) {
+            context.getCamelContextExtension().addInterceptStrategy(new WorkEndSteps());
+        }
+    }
+
+    /** Wraps last, so that {@link LossGuard} still recognizes the steps that Camel created. */
+    @Override
+    public int getOrder() {
+        return Ordered.HIGHEST;
+    }
+
+    @Override
+    public Processor wrapProcessorInInterceptors(
+            CamelContext context, NamedNode definition, Processor step, @Nullable Processor nextTarget) {
+        Processor plain = nextTarget != null ? nextTarget : step;
         if (plain instanceof ErrorHandlerSupport handler && handler.supportTransacted()) {
             return new WorkEndTransactions.TransactedStep(step, requiresNew(definition, plain));
         }

@@ -11,12 +11,19 @@ import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Tells {@link WorkEnd} how the transaction of the calling thread ends. A transaction belongs to a thread and not to an
  * exchange: the parts of a split are in it, and a copy behind {@code seda:} is not.
+ *
+ * <p>Spring reports the real commit, even of a transaction that began outside Camel. It does not report for JTA without
+ * Spring, for its JMS transaction manager by default, or for a rollback to a savepoint. For these, the end of each
+ * transacted step stands in.
  */
-final class WorkEndTransactions {
+public final class WorkEndTransactions {
 
     /** How a transaction has ended. */
     enum Result {
@@ -29,15 +36,64 @@ final class WorkEndTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(WorkEndTransactions.class);
     private static final ThreadLocal<@Nullable Scope> INNERMOST = new ThreadLocal<>();
 
+    private static final boolean HAS_SPRING = hasSpring();
+
     private WorkEndTransactions() {}
 
     /** Returns false if the thread is in no transaction. Otherwise the first result that the watcher gets counts. */
     static boolean watch(Consumer<Result> watcher) {
+        boolean reported = HAS_SPRING && Spring.watch(watcher);
         Scope scope = open(INNERMOST.get());
         if (scope != null) {
-            scope.add(watcher);
+            scope.add(result -> {
+                if (!reported || result == Result.ROLLED_BACK) {
+                    watcher.accept(result);
+                }
+            });
         }
-        return scope != null;
+        return reported || scope != null;
+    }
+
+    /** Whether the transactions of a consumer with this transaction manager are seen, although no step begins them. */
+    public static boolean areReportedBy(@Nullable Object manager) {
+        return HAS_SPRING && Spring.reports(manager);
+    }
+
+    private static boolean hasSpring() {
+        try {
+            Class.forName(
+                    "org.springframework.transaction.support.TransactionSynchronizationManager",
+                    false,
+                    WorkEndTransactions.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
+    }
+
+    /** The JVM loads this class only if the application has spring-tx. */
+    private static final class Spring {
+
+        static boolean watch(Consumer<Result> watcher) {
+            boolean active = TransactionSynchronizationManager.isSynchronizationActive()
+                    && TransactionSynchronizationManager.isActualTransactionActive();
+            if (active) {
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCompletion(int status) {
+                        // An unknown outcome counts as a rollback, because a repeat is better than a loss.
+                        watcher.accept(status == STATUS_COMMITTED ? Result.COMMITTED : Result.ROLLED_BACK);
+                    }
+                });
+            }
+            return active;
+        }
+
+        static boolean reports(@Nullable Object manager) {
+            return manager instanceof AbstractPlatformTransactionManager spring
+                    && spring.getTransactionSynchronization()
+                            != AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
+        }
     }
 
     private static @Nullable Scope open(@Nullable Scope from) {

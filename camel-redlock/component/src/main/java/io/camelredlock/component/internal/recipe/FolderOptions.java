@@ -2,14 +2,19 @@
 package io.camelredlock.component.internal.recipe;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.camel.DelegateEndpoint;
 import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.apache.camel.support.DefaultEndpoint;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the options of a file, FTP or SFTP endpoint by name, because the application may lack camel-file. */
 record FolderOptions(Endpoint endpoint, PropertyConfigurerGetter getter) {
+
+    private static final Pattern GROWS = Pattern.compile("size|length|modified|date:file", Pattern.CASE_INSENSITIVE);
 
     /** Looks behind {@code master:}. Empty if the endpoint reads no folder. */
     static Optional<FolderOptions> of(Endpoint endpoint) {
@@ -23,6 +28,14 @@ record FolderOptions(Endpoint endpoint, PropertyConfigurerGetter getter) {
                         && getter.getOptionType("readLock", false) != null
                 ? Optional.of(new FolderOptions(endpoint, getter))
                 : Optional.empty();
+    }
+
+    /** Whether the exchange comes straight from a {@code file:} endpoint. */
+    static boolean hasLocalFile(Exchange exchange) {
+        Endpoint from = exchange.getFromEndpoint();
+        return from != null
+                && exchange.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE) != null
+                && of(from).filter(FolderOptions::isLocal).isPresent();
     }
 
     @Nullable
@@ -41,6 +54,11 @@ record FolderOptions(Endpoint endpoint, PropertyConfigurerGetter getter) {
 
     boolean hasIdempotentReadLock() {
         return String.valueOf(get("readLock")).startsWith("idempotent");
+    }
+
+    /** An expression prints its text. */
+    boolean hasKeyThatGrows() {
+        return GROWS.matcher(String.valueOf(get("idempotentKey"))).find();
     }
 
     /** Camel turns the option on for noop=true unless it is set. */

@@ -4,6 +4,8 @@ package io.camelredlock.component.internal.recipe;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters.Event;
 import io.camelredlock.component.internal.lock.ComponentLocks;
+import io.camelredlock.component.internal.lock.WorkEndSteps;
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.recipes.Once;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
@@ -36,6 +37,7 @@ public final class RepositoryKeys {
     private final RepositorySettings settings;
     private final Supplier<CamelEngine> engine;
     private final ComponentLocks locks;
+    private final TakenKey.Endings endings = new KeyEndings();
     private final AtomicBoolean pollsFail = new AtomicBoolean();
 
     /** A key has a second entry if it was taken again while the work of a lost lease still runs. */
@@ -66,19 +68,24 @@ public final class RepositoryKeys {
      * A message waits for a key in progress. If it were dropped as a duplicate, Camel would acknowledge it, and it would
      * be lost if the worker has crashed.
      */
-    public boolean add(Exchange exchange, String key) {
+    public boolean add(Exchange exchange, String key, Optional<WorkEndSteps.Block> block) {
         if (isFromPoll(exchange)) {
             return tryAdd(exchange, key);
         }
-        if (find(key, own -> own.isHeld() && own.isSeenBy(exchange)).isPresent()) {
+        if (find(key, own -> own.isHeld() && !own.hasFailed() && own.waitsFor(exchange))
+                .isPresent()) {
             return false;
         }
-        Optional<Once.Claim> claim = await(key);
-        // With removeOnFailure=false, Camel makes no call after a failure, and the key counts as done.
-        claim.ifPresentOrElse(
-                begun -> keep(key, begun, exchange, this::finish),
-                () -> engine.get().counters().count(Event.DUPLICATE, name()));
-        return claim.isPresent();
+        Optional<Once.Claim> claim = await(key, exchange);
+        if (claim.isEmpty()) {
+            engine.get().counters().count(Event.DUPLICATE, name());
+            return false;
+        }
+        MessageKey own = new MessageKey(key, claim.get(), exchange);
+        keep(own, claim.get().lease(), exchange);
+        // Other callers remove a failed key themselves, or want it to count as done.
+        block.ifPresentOrElse(steps -> own.begin(exchange, steps, endings), () -> own.begin(exchange, false, endings));
+        return true;
     }
 
     /** A read lock is taken before routing starts. A pooled exchange has a unit of work even then. */
@@ -88,9 +95,13 @@ public final class RepositoryKeys {
                 || (work.getRoute() == null && exchange.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE) != null);
     }
 
-    private Optional<Once.Claim> await(String key) {
+    private Optional<Once.Claim> await(String key, Exchange exchange) {
         try {
-            return once().begin(key);
+            boolean mayKeepKeys = exchange.getProperty(ExchangePropertyKey.MULTICAST_INDEX) != null
+                    || exchange.getProperty(ExchangePropertyKey.SPLIT_INDEX) != null
+                    || all().stream().anyMatch(own -> own.waitsFor(exchange));
+            return new KeyWait(settings, locks.redlock(), key, () -> keptBy(exchange))
+                    .begin(mayKeepKeys, engine.get().timers());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new RejectedExecutionException(
@@ -100,13 +111,21 @@ public final class RepositoryKeys {
         }
     }
 
+    /** Returns the keys that stay in progress for as long as the exchange waits. */
+    private List<String> keptBy(Exchange exchange) {
+        return all().stream()
+                .filter(own -> own.isHeld() && own.waitsFor(exchange))
+                .map(TakenKey::key)
+                .toList();
+    }
+
     /** Never throws: after an exception, Camel would not remove the other keys of the same listing. */
     public boolean tryAdd(@Nullable Exchange exchange, String key) {
         try {
             Optional<Once.Claim> claim = isInProgress(key) ? Optional.empty() : once().tryBegin(key);
-            claim.ifPresent(begun -> keep(key, begun, exchange, this::endFile));
+            boolean added = claim.isPresent() && keepPolled(key, claim.get(), exchange);
             pollsFail.set(false);
-            return claim.isPresent();
+            return added;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
@@ -118,56 +137,77 @@ public final class RepositoryKeys {
         }
     }
 
-    /** Camel may have confirmed or removed another key, as it computes the key again after preMove and the route. */
-    private void endFile(TakenKey own, Exchange exchange) {
-        if (exchange.isFailed()) {
-            release(own);
-        } else {
-            finish(own, exchange);
+    private boolean keepPolled(String key, Once.Claim claim, @Nullable Exchange owner) throws InterruptedException {
+        if (owner == null) {
+            keep(new TakenKey(key, claim, null), claim.lease(), null);
+            return true;
+        }
+        if (!FolderOptions.hasLocalFile(owner)) {
+            MessageKey own = new MessageKey(key, claim, owner);
+            keep(own, claim.lease(), owner);
+            own.begin(owner, true, endings);
+            return true;
+        }
+        Optional<TakenKey> file = Optional.empty();
+        try {
+            file = FileKey.take(key, claim, owner, new FileKey.Repository(settings, engine.get(), endings));
+            file.ifPresent(own -> keep(own, claim.lease(), owner));
+            return file.isPresent();
+        } finally {
+            if (file.isEmpty()) {
+                claim.close();
+            }
         }
     }
 
-    private void keep(String key, Once.Claim claim, @Nullable Exchange owner, BiConsumer<TakenKey, Exchange> atEnd) {
-        TakenKey own = new TakenKey(key, claim, owner, atEnd);
+    private void keep(TakenKey own, Lease lease, @Nullable Exchange owner) {
         synchronized (this) {
-            List<TakenKey> ofKey = taken.computeIfAbsent(key, first -> new ArrayList<>(1));
+            List<TakenKey> ofKey = taken.computeIfAbsent(own.key(), first -> new ArrayList<>(1));
             ofKey.removeIf(lost -> lost.isOwnedBy(owner));
             ofKey.add(own);
         }
-        // Camel never ends the key of a failed download. A late confirm must still find the others.
+        // Camel never ends the key of a failed download. Keep the entry for the retention, because slow work may
+        // confirm a key after its lease was lost.
         CamelEngine timers = engine.get();
-        claim.lease()
-                .addListener(
-                        (lease, loss) -> timers.schedule(Duration.ofMillis(settings.retention()), () -> drop(own)));
+        lease.addListener((lost, loss) -> timers.schedule(Duration.ofMillis(settings.retention()), () -> drop(own)));
         if (owner != null) {
-            own.attachTo(owner);
-            locks.guard(owner, claim.lease());
+            owner.getExchangeExtension().addOnCompletion(own);
+            locks.guard(owner, lease);
         }
     }
 
     public boolean confirm(@Nullable Exchange caller, String key) {
         return find(key, own -> own.isOwnedBy(caller))
-                .map(own -> finish(own, caller))
+                .map(own -> own.confirm(caller, endings))
                 .orElse(false);
     }
 
     public boolean remove(@Nullable Exchange caller, String key) {
-        return find(key, own -> own.isOwnedBy(caller)).map(this::release).orElse(false);
+        return find(key, own -> own.isOwnedBy(caller)).map(endings::release).orElse(false);
     }
 
-    private boolean finish(TakenKey own, @Nullable Exchange exchange) {
-        if (exchange != null && own.isUnfinished(exchange)) {
-            release(own);
-            return false;
+    private final class KeyEndings implements TakenKey.Endings {
+
+        @Override
+        public boolean finish(TakenKey own) {
+            if (!drop(own)) {
+                return false;
+            }
+            boolean marked = own.mark();
+            if (!marked) {
+                countUnwritten();
+            }
+            return marked;
         }
-        if (!drop(own)) {
-            return false;
+
+        @Override
+        public boolean release(TakenKey own) {
+            boolean open = drop(own);
+            if (open) {
+                own.free();
+            }
+            return open;
         }
-        boolean marked = own.claim().finish();
-        if (!marked) {
-            countUnwritten();
-        }
-        return marked;
     }
 
     private void countUnwritten() {
@@ -176,14 +216,6 @@ public final class RepositoryKeys {
         } catch (RejectedExecutionException | IllegalStateException stopped) {
             LOG.debug("The unwritten mark is not counted, because the engine is closed", stopped);
         }
-    }
-
-    private boolean release(TakenKey own) {
-        boolean open = drop(own);
-        if (open) {
-            own.claim().close();
-        }
-        return open;
     }
 
     /** Returns true to the one caller that ends the key. */
@@ -202,11 +234,17 @@ public final class RepositoryKeys {
         return find(key, TakenKey::isHeld).isPresent();
     }
 
-    synchronized int inProgress() {
-        return (int) taken.values().stream()
-                .flatMap(List::stream)
-                .filter(TakenKey::isHeld)
-                .count();
+    /** Whether the transaction of the calling thread has done the work for the key, and has yet to commit. */
+    public boolean awaitsOwnCommit(String key) {
+        return find(key, own -> own.waitsForThisThread() && !own.hasFailed()).isPresent();
+    }
+
+    int inProgress() {
+        return (int) all().stream().filter(TakenKey::isHeld).count();
+    }
+
+    private synchronized List<TakenKey> all() {
+        return taken.values().stream().flatMap(List::stream).toList();
     }
 
     long counted(Event event) {

@@ -1,10 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.recipe;
 
+import io.camelredlock.component.internal.lock.WorkEndTransactions;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import org.apache.camel.DelegateEndpoint;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Navigate;
 import org.apache.camel.Route;
+import org.apache.camel.processor.SendDynamicProcessor;
+import org.apache.camel.processor.SendProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.IdempotentRepository;
+import org.apache.camel.spi.PropertyConfigurerGetter;
+import org.apache.camel.support.DefaultEndpoint;
+import org.apache.camel.util.StringHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,25 +24,82 @@ import org.slf4j.LoggerFactory;
 /** Refuses a route that cannot work with the repository, and warns of one that may skip or repeat work. */
 public record RepositoryRules(IdempotentRepository repository, long maxHold, Route route) {
 
+    private static final String NEW_KEY = ". Finished files that are still in the folder run again under the new key";
+
     private static final Logger LOG = LoggerFactory.getLogger(RepositoryRules.class);
 
     /** Throws {@link IllegalArgumentException} if the route cannot work. */
     public void check() {
         FolderOptions.of(route.getEndpoint()).ifPresent(this::checkFolder);
+        List<IdempotentConsumer> consumers = stepsFrom(route.navigate()).stream()
+                .filter(IdempotentConsumer.class::isInstance)
+                .map(IdempotentConsumer.class::cast)
+                .filter(consumer -> repository.equals(consumer.getIdempotentRepository()))
+                .toList();
         warnIf(
-                hasLazyConsumer(route.navigate()),
+                consumers.stream().anyMatch(consumer -> !consumer.isEager()),
                 "with eager=false, duplicates that arrive at the same time all run. Remove that option");
+        warnIf(
+                commitsUnseen(route.getEndpoint())
+                        && consumers.stream()
+                                .flatMap(consumer -> stepsFrom(consumer).stream())
+                                .anyMatch(this::sendsToOwnBroker),
+                "it sends to the broker of its transacted consumer inside idempotentConsumer. If that transaction"
+                        + " rolls back after a key is marked, the sent message is lost. Give the consumer a"
+                        + " transactionManager with transactionSynchronization=SYNCHRONIZATION_ALWAYS, or send through"
+                        + " a component with a connection factory of its own");
     }
 
-    private boolean hasLazyConsumer(@Nullable Object step) {
-        if (step instanceof IdempotentConsumer consumer
-                && repository.equals(consumer.getIdempotentRepository())
-                && !consumer.isEager()) {
-            return true;
+    /** Lists the steps below one, including those of the routes that it calls through {@code direct:}. */
+    private Set<Object> stepsFrom(@Nullable Object first) {
+        Set<Object> steps = Collections.newSetFromMap(new IdentityHashMap<>());
+        collect(first, steps);
+        return steps;
+    }
+
+    private void collect(@Nullable Object step, Set<Object> steps) {
+        if (step == null || !steps.add(step)) {
+            return;
         }
-        return step instanceof Navigate<?> steps
-                && steps.hasNext()
-                && steps.next().stream().anyMatch(this::hasLazyConsumer);
+        if (step instanceof SendProcessor send
+                && send.getDestination().getEndpointUri().startsWith("direct:")) {
+            String called = send.getDestination().getEndpointBaseUri();
+            route.getCamelContext().getRoutes().stream()
+                    .filter(other -> other.getEndpoint().getEndpointBaseUri().equals(called))
+                    .forEach(other -> collect(other.getProcessor(), steps));
+        } else if (step instanceof Navigate<?> inner && inner.hasNext()) {
+            inner.next().forEach(next -> collect(next, steps));
+        }
+    }
+
+    /** Whether the consumer commits a transaction after its route, of which the repository learns nothing. */
+    private static boolean commitsUnseen(Endpoint consumer) {
+        return Boolean.TRUE.equals(option(consumer, "transacted"))
+                && !WorkEndTransactions.areReportedBy(option(consumer, "transactionManager"));
+    }
+
+    /** A producer joins the transaction of a consumer that has the same connection factory. */
+    private boolean sendsToOwnBroker(Object step) {
+        Object connections = option(route.getEndpoint(), "connectionFactory");
+        if (step instanceof SendProcessor send) {
+            return connections != null && connections.equals(option(send.getDestination(), "connectionFactory"));
+        }
+        String scheme = StringHelper.before(behindMaster(route.getEndpoint()).getEndpointUri(), ":");
+        return step instanceof SendDynamicProcessor send
+                && String.valueOf(send.getUri()).startsWith(scheme + ":");
+    }
+
+    private static @Nullable Object option(Endpoint outer, String name) {
+        return behindMaster(outer) instanceof DefaultEndpoint endpoint
+                        && endpoint.getComponent() != null
+                        && endpoint.getComponent().getEndpointPropertyConfigurer()
+                                instanceof PropertyConfigurerGetter getter
+                ? getter.getOptionValue(endpoint, name, false)
+                : null;
+    }
+
+    private static Endpoint behindMaster(Endpoint endpoint) {
+        return endpoint instanceof DelegateEndpoint outer ? behindMaster(outer.getEndpoint()) : endpoint;
     }
 
     private void checkFolder(FolderOptions folder) {
@@ -74,7 +143,17 @@ public record RepositoryRules(IdempotentRepository repository, long maxHold, Rou
                 "with idempotentEager=false, Camel never marks a file as done. Remove that option");
         warnIf(
                 folder.get("idempotentKey") == null && folder.is("noop", false),
-                "a new file with the name of a finished one is skipped. Set idempotentKey=${file:name}-${file:size}-${file:modified}");
+                "a new file with the name of a finished one is skipped. Set idempotentKey=${file:name}-${file:size}-${file:modified}"
+                        + NEW_KEY);
+        warnIf(
+                readLock && folder.is("noop", true) && !folder.is("maxMessagesPerPoll", 0),
+                "with noop=true, finished files fill maxMessagesPerPoll, and later files are never reached. Remove maxMessagesPerPoll");
+        warnIf(
+                !readLock && folder.is("readLock", "changed") && folder.hasKeyThatGrows(),
+                "with readLock=changed, the idempotentKey of a file changes while it grows, so it may run more than once. "
+                        + (folder.isLocal()
+                                ? "Set readLock=idempotent-changed and idempotent=false"
+                                : "Use doneFileName, or set idempotentKey=${file:name}" + NEW_KEY));
         warnIf(
                 !readLock && !folder.isLocal() && maxHold == RepositorySettings.DEFAULT_MAX_HOLD,
                 "a failed download blocks its file for maxHold, which is one hour. Set maxHold a little above the time that one poll needs");

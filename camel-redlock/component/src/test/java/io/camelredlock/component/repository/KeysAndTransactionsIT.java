@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.repository;
+
+import static io.camelredlock.component.repository.IdempotentConsumerIT.once;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.core.Marks;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.Exchange;
+import org.apache.camel.component.jms.JmsComponent;
+import org.apache.camel.spring.spi.SpringTransactionPolicy;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jms.connection.JmsTransactionManager;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+
+/** A key is marked only if the effect of its work stands: in transactions, retries and batches. */
+@Tag("camel-contract")
+@Tag("slow")
+final class KeysAndTransactionsIT extends TwoOnceMembers {
+
+    @RegisterExtension
+    static final JmsBroker BROKER = new JmsBroker();
+
+    private final DriverManagerDataSource data =
+            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    private final JdbcTemplate sql = new JdbcTemplate(data);
+    private final DataSourceTransactionManager transactions = new DataSourceTransactionManager(data);
+    private final AtomicBoolean failed = new AtomicBoolean();
+
+    @BeforeEach
+    void createTable() {
+        sql.execute("create table item(name varchar(10))");
+        for (String propagation : List.of("REQUIRED", "REQUIRES_NEW")) {
+            SpringTransactionPolicy policy = new SpringTransactionPolicy(transactions);
+            policy.setPropagationBehaviorName("PROPAGATION_" + propagation);
+            a.context.getRegistry().bind(propagation, policy);
+        }
+    }
+
+    /** Without synchronization, Spring reports no commit, as with its JMS transaction manager. */
+    @ParameterizedTest
+    @CsvSource({
+        "REQUIRED,false,false,true",
+        "REQUIRED,true,false,true",
+        "REQUIRED,false,true,true",
+        "REQUIRES_NEW,true,false,true",
+        "REQUIRED,false,true,false",
+        "REQUIRES_NEW,true,false,false"
+    })
+    void aBatchThatRolledBackStoresEachRowOnce(String inner, boolean shared, boolean eager, boolean reported)
+            throws Exception {
+        if (!reported) {
+            transactions.setTransactionSynchronization(DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
+        }
+        a.start(r -> {
+            r.from("direct:in")
+                    .transacted("REQUIRED")
+                    .split(r.body().tokenize(","))
+                    .shareUnitOfWork(shared)
+                    .to("direct:row")
+                    .end()
+                    .process(this::failOnce);
+            r.from("direct:row")
+                    .transacted(inner)
+                    .idempotentConsumer(r.body(), a.once)
+                    .completionEager(eager)
+                    .process(this::insert);
+        });
+
+        assertThat(a.send("a,b,a,c").getException()).isNotNull();
+        assertThat(a.send("a,b,a,c").getException()).isNull();
+        assertThat(a.send("c,b").getException()).isNull();
+
+        assertThat(sql.queryForList("select name from item", String.class)).containsExactlyInAnyOrder("a", "b", "c");
+        awaitNoLeases();
+    }
+
+    @Test
+    void aFailedCommitOfTheConsumerLosesNoForwardedMessage() throws Exception {
+        JmsComponent jms = BROKER.transacted();
+        JmsTransactionManager manager = new JmsTransactionManager(jms.getConnectionFactory()) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected void doCommit(DefaultTransactionStatus status) {
+                if (journal.has("forwarded") && !failed.getAndSet(true)) {
+                    doRollback(status);
+                    throw new TransactionSystemException("the link broke");
+                }
+                super.doCommit(status);
+            }
+        };
+        manager.setTransactionSynchronization(JmsTransactionManager.SYNCHRONIZATION_ALWAYS);
+        jms.setTransactionManager(manager);
+        a.context.addComponent("jms", jms);
+        a.context.addComponent("plain", BROKER.component());
+        a.start(r -> {
+            r.from("direct:in").to("plain:orders");
+            r.from("jms:orders")
+                    .idempotentConsumer(r.body(), a.once)
+                    .to("jms:accepted")
+                    .process(journal.step("forwarded"));
+            r.from("plain:accepted").process(journal.step("arrived"));
+        });
+
+        a.send("7");
+
+        soon().until(() -> journal.has("arrived"));
+        assertThat(journal.entries()).containsExactly("forwarded", "forwarded", "arrived");
+        awaitNoLeases();
+    }
+
+    @Test
+    void aRetryOfTheSubRouteDoesTheWork() throws Exception {
+        a.start(r -> {
+            r.from("direct:in")
+                    .errorHandler(r.defaultErrorHandler().maximumRedeliveries(1).redeliveryDelay(0))
+                    .to("direct:book");
+            r.from("direct:book")
+                    .errorHandler(r.noErrorHandler())
+                    .idempotentConsumer(r.body(), a.once)
+                    .process(this::failOnce)
+                    .process(journal.step("work"));
+        });
+
+        assertThat(a.send("7").getException()).isNull();
+
+        assertThat(journal.entries()).containsExactly("work");
+        assertThat(a.once.contains("7")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"direct:dead", "seda:dead"})
+    void aDeadLetterCanRunAgain(String channel) throws Exception {
+        a.start(r -> {
+            r.errorHandler(r.deadLetterChannel(channel));
+            once(r).process(this::failOnce).process(journal.step("work"));
+            r.from(channel).process(journal.step("dead"));
+        });
+        a.send("7");
+        soon().until(() -> journal.has("dead"));
+        awaitNoLeases();
+
+        a.send("7");
+
+        assertThat(journal.entries()).containsExactly("dead", "work");
+    }
+
+    @Test
+    void ofTwoBatchesThatWaitForEachOtherOneGivesUp() throws Exception {
+        startBatches();
+        CompletableFuture<Exchange> ascending = a.sendAsync("1,2");
+        CompletableFuture<Exchange> descending = b.sendAsync("2,1");
+        soon().until(() -> journal.count("part begins") == 2);
+
+        workMayEnd.countDown();
+
+        soon().until(() -> ascending.isDone() && descending.isDone());
+        assertThat(ascending.get().getException()).isNull();
+        assertThat(descending.get().getException()).hasMessageContainingAll("deadlock", "orders:1", "orders:2");
+        assertThat(List.of("1", "2")).allMatch(a.once::contains);
+        awaitNoLeases();
+    }
+
+    @Test
+    void aBatchWaitsForSlowWorkAlthoughItKeepsALaterKey() throws Exception {
+        a.start(r -> once(r).process(journal.workUntil(workMayEnd, "slow")));
+        b.start(r -> r.from("direct:in")
+                .split(r.body().tokenize(","))
+                .shareUnitOfWork()
+                .idempotentConsumer(r.body(), b.once)
+                .process(journal.step("part")));
+        CompletableFuture<Exchange> slow = a.sendAsync("1");
+        soon().until(() -> journal.has("slow begins"));
+        CompletableFuture<Exchange> batch = b.sendAsync("2,1");
+        Marks turns = b.component().redlock().marks("#wanted", Duration.ofMinutes(1));
+        soon().until(() -> turns.read("orders:1").orElse(0) >= 3);
+
+        workMayEnd.countDown();
+
+        assertThat(slow.get().getException()).isNull();
+        assertThat(batch.get().getException()).isNull();
+        assertThat(journal.count("part")).isOne();
+    }
+
+    private void startBatches() throws Exception {
+        startBoth(r -> r.from("direct:in")
+                .split(r.body().tokenize(","))
+                .shareUnitOfWork()
+                .idempotentConsumer(r.body())
+                .idempotentRepository("once")
+                .process(journal.workUntil(workMayEnd, "part")));
+    }
+
+    private void insert(Exchange exchange) {
+        sql.update("insert into item values(?)", exchange.getMessage().getBody(String.class));
+    }
+
+    private void failOnce(Exchange exchange) throws IOException {
+        if (!failed.getAndSet(true)) {
+            throw new IOException("a passing fault");
+        }
+    }
+}
