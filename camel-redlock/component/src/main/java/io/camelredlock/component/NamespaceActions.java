@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.cluster.NamespaceElection;
 import io.camelredlock.component.internal.monitor.ActionLog;
 import io.camelredlock.component.internal.monitor.SafeText;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Lets an operator change this member's part in one election. Each action returns a sentence for the operator. */
 record NamespaceActions(NamespaceElection election, ActionLog log) {
@@ -14,6 +15,10 @@ record NamespaceActions(NamespaceElection election, ActionLog log) {
     /** @throws IllegalStateException if this member does not lead */
     String resign() {
         if (!resignIfLeading()) {
+            Optional<String> work = election.waitsFor();
+            if (work.isPresent()) {
+                return "This member is already draining " + name() + ", and waits for " + work.get() + ".";
+            }
             throw log.refused("This member does not lead " + name() + "."
                     + election.leaderId()
                             .map(leader -> " Send the request to the leader, " + SafeText.line(leader) + ".")

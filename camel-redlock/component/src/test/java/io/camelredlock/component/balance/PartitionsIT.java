@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.balance;
 
+import static io.camelredlock.component.Internals.viewsOf;
 import static io.camelredlock.component.fixture.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
+import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import org.apache.camel.Processor;
 import org.apache.camel.Route;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
+import org.apache.camel.support.DefaultContextReloadStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -109,6 +112,40 @@ final class PartitionsIT {
             member.addService();
 
             await().atMost(SOON).until(() -> journal.has("late"));
+        }
+    }
+
+    @Test
+    @Tag("camel-contract")
+    void theRoutesComeBackAfterAReloadOfTheContext(RedisNodes nodes) throws Exception {
+        try (TestMember member = member(nodes, "a", "reloaded").start()) {
+            await().atMost(SOON).until(() -> journal.has("reloaded"));
+            DefaultContextReloadStrategy reload = new DefaultContextReloadStrategy();
+            member.context.addService(reload);
+
+            reload.onReload("a new secret");
+
+            assertThat(routes(member)).containsExactly("shard-reloaded");
+            await().atMost(SOON).until(() -> journal.count("reloaded") > 1);
+        }
+    }
+
+    @Test
+    @Tag("camel-contract")
+    void healthNamesAMissingRouteUntilItsTemplateIsLoadedAgain(RedisNodes nodes) throws Exception {
+        try (TestMember member = member(nodes, "a", "edited").start()) {
+            member.context.getRouteController().removeAllRoutes();
+            member.context.removeRouteTemplates("*");
+            assertThat(viewsOf(member.service).report().asMap())
+                    .containsEntry("missingPartitions", List.of("shard-edited"));
+
+            member.route(TestRoutes.of(r -> r.routeTemplate("shard")
+                    .templateParameter("partition")
+                    .from("master:shard-{{partition}}:timer:{{partition}}?delay=0&repeatCount=1")
+                    .process(journal.step("new template"))));
+
+            await().atMost(SOON.multipliedBy(2)).until(() -> journal.has("new template"));
+            assertThat(viewsOf(member.service).report().asMap()).doesNotContainKey("missingPartitions");
         }
     }
 

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.balance;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters;
+import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
@@ -11,11 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.camel.CamelContext;
-import org.apache.camel.util.StopWatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +39,6 @@ public final class Balancer {
     private final CamelContext context;
     private final int weight;
     private final Collection<? extends BalancedElection> all;
-    private final StopWatch clock = new StopWatch();
     private final AtomicBoolean isWoken = new AtomicBoolean();
 
     private volatile Map<String, Integer> shares = Map.of();
@@ -97,13 +97,17 @@ public final class Balancer {
         if (current == null) {
             return;
         }
-        long now = Duration.ofMillis(clock.taken()).toNanos();
+        long now = engine.redlock().ticker().nanos();
         boolean wasRead = current.isRead();
         Situation situation = situation(elections, current.others());
         current.publish(new GroupEntry(situation.self(), ++version), now);
         if (wasRead && current.isRead()) {
-            Planner.Step step = planner.next(situation, now);
-            report(step, elections);
+            Set<String> busy = NamespaceRoutes.busyNamespaces(context);
+            Planner.Step step = planner.next(
+                    situation, at -> busy.contains(elections.get(at).namespace()), now);
+            if (engine.redlock().hasQuorum()) { // without one, the others only seem to have left
+                report(step, elections);
+            }
             apply(step, situation.claims(), elections);
         }
     }

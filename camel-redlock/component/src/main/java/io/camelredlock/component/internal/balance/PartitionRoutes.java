@@ -1,17 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ServiceStatus;
 import org.apache.camel.model.Model;
+import org.apache.camel.model.ModelLifecycleStrategySupport;
+import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.RouteTemplateDefinition;
+import org.apache.camel.spi.CamelEvent;
+import org.apache.camel.support.EventNotifierSupport;
 import org.apache.camel.support.LifecycleStrategySupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,10 +29,19 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRoutes.class);
 
+    private static final Duration RELOAD_PERIOD = Duration.ofSeconds(1);
+
     private final Supplier<Map<String, String>> option;
 
     /** Camel keeps the routes when the context restarts. */
     private final Set<String> added = ConcurrentHashMap.newKeySet();
+
+    /** Whether a reload has replaced templates, and whether it has added anything since the last check. */
+    private final AtomicBoolean reloaded = new AtomicBoolean();
+
+    private final AtomicBoolean reloading = new AtomicBoolean();
+    private final ModelWatch modelWatch = new ModelWatch();
+    private final ReloadWatch reloadWatch = new ReloadWatch();
 
     public PartitionRoutes(Supplier<Map<String, String>> option) {
         this.option = option;
@@ -34,9 +51,56 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
     public void addTo(CamelContext context) {
         Partitions.parse(option.get());
         context.addLifecycleStrategy(this);
+        if (!option.get().isEmpty()) {
+            modelOf(context).addModelLifecycleStrategy(modelWatch);
+            context.getManagementStrategy().addEventNotifier(reloadWatch);
+        }
         if (context.getStatus() == ServiceStatus.Initializing) {
             addRoutes(context); // Camel is already calling onContextInitializing, and skips a strategy that is this new
         }
+    }
+
+    public void removeFrom(CamelContext context) {
+        context.getLifecycleStrategies().remove(this);
+        if (!option.get().isEmpty()) {
+            modelOf(context).removeModelLifecycleStrategy(modelWatch);
+            context.getManagementStrategy().removeEventNotifier(reloadWatch);
+        }
+    }
+
+    /**
+     * Adds the routes again after a reload of route files. Camel sends no event for a file that has only templates, so a
+     * reload counts as over when it has added nothing for one period.
+     */
+    public void followReloads(CamelContext context, CamelEngine engine) {
+        CoalescingTask restore = new CoalescingTask("add the partitions after a reload", () -> restore(context));
+        engine.repeat(RELOAD_PERIOD, "check for reloaded templates", () -> {
+            if (!reloading.getAndSet(false) && context.isStarted() && reloaded.getAndSet(false)) {
+                restore.signal(engine.routes());
+            }
+        });
+    }
+
+    /** Returns the sorted ids of the partitions' routes that the context no longer has. */
+    public List<String> missing(CamelContext context) {
+        return added.stream()
+                .filter(id -> context.getRouteController().getRouteStatus(id) == null)
+                .sorted()
+                .toList();
+    }
+
+    private synchronized void restore(CamelContext context) {
+        Set<String> missing = Set.copyOf(missing(context));
+        Partitions.parse(option.get()).forEach((key, names) -> {
+            String template = templateOf(context, key);
+            names.stream()
+                    .filter(name -> missing.contains(template + "-" + name))
+                    .forEach(name -> createRoute(context, template, name));
+        });
+    }
+
+    private static Model modelOf(CamelContext context) {
+        return context.getCamelContextExtension().getContextPlugin(Model.class);
     }
 
     @Override
@@ -48,6 +112,7 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
     @Override
     public void onContextStarted(CamelContext context) {
         addRoutes(context);
+        reloaded.set(false); // the templates of the start are no reload
         List<String> everywhere = context.getRoutes().stream()
                 .filter(route -> added.contains(route.getRouteId()))
                 .filter(route -> NamespaceRoutes.namespacesOf(route).findAny().isEmpty())
@@ -70,10 +135,9 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
 
     /** Case and dashes may differ, because environment variables and camel-main 4.22 do not keep them. */
     private static String templateOf(CamelContext context, String key) {
-        List<String> all =
-                context.getCamelContextExtension().getContextPlugin(Model.class).getRouteTemplateDefinitions().stream()
-                        .map(RouteTemplateDefinition::getId)
-                        .toList();
+        List<String> all = modelOf(context).getRouteTemplateDefinitions().stream()
+                .map(RouteTemplateDefinition::getId)
+                .toList();
         List<String> matches = all.contains(key)
                 ? List.of(key)
                 : all.stream().filter(id -> letters(id).equals(letters(key))).toList();
@@ -89,16 +153,48 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
     }
 
     private void addRoute(CamelContext context, String template, String name) {
-        String id = template + "-" + name;
-        if (added.contains(id)) {
-            return;
+        if (!added.contains(template + "-" + name)) {
+            createRoute(context, template, name);
         }
+    }
+
+    private void createRoute(CamelContext context, String template, String name) {
+        String id = template + "-" + name;
         try {
             context.addRouteFromTemplate(id, template, id + "-", null, Map.of("partition", name));
             added.add(id);
         } catch (Exception failed) {
             throw new IllegalArgumentException(
                     "partitions." + template + " cannot create the route " + id + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    private final class ModelWatch extends ModelLifecycleStrategySupport {
+
+        @Override
+        public void onAddRouteTemplateDefinition(RouteTemplateDefinition template) {
+            reloading.set(true);
+            reloaded.set(true);
+        }
+
+        @Override
+        public void onAddRouteDefinition(RouteDefinition route) {
+            reloading.set(true);
+        }
+    }
+
+    /** A reload of the context keeps the templates, but removes the routes that were made from them. */
+    private final class ReloadWatch extends EventNotifierSupport {
+
+        ReloadWatch() {
+            setIgnoreExchangeEvents(true);
+        }
+
+        @Override
+        public void notify(CamelEvent event) {
+            if (event instanceof CamelEvent.CamelContextReloadedEvent reload) {
+                restore(reload.getContext());
+            }
         }
     }
 }

@@ -3,11 +3,13 @@ package io.camelredlock.component.internal.balance;
 
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /** Decides when one member acts on its {@link Plan}. The caller supplies the time. Not thread-safe. */
 final class Planner {
@@ -35,7 +37,8 @@ final class Planner {
         this.ttlNanos = ttl.toNanos();
     }
 
-    Step next(Situation situation, long nowNanos) {
+    /** Idle namespaces move before those for which {@code isBusy} holds. */
+    Step next(Situation situation, IntPredicate isBusy, long nowNanos) {
         noteChanges(situation, nowNanos);
         Plan plan = Plan.of(situation);
         BitSet overdue = overdue(plan.leaderless(), nowNanos);
@@ -52,10 +55,11 @@ final class Planner {
         boolean stuck = failedMoves >= MOVE_ATTEMPTS;
 
         BitSet giveUp = new BitSet();
-        if (!stuck && nowNanos - calmSince >= ttlNanos) {
+        if (!stuck && plan.surplus() > 0 && nowNanos - calmSince >= ttlNanos) {
             // The oldest go first, so that a namespace from which another member has just resigned stays here.
             oldestFirst.stream()
                     .filter(plan.offers()::get)
+                    .sorted(Comparator.comparing(isBusy::test))
                     .limit(plan.surplus())
                     .forEach(giveUp::set);
             moving.or(giveUp);

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.ServiceStatus;
+import org.apache.camel.spi.ShutdownStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,7 +114,8 @@ public final class ClusterViews implements ContextWatch.Listener {
 
     public void shutdown() {
         elections.values().forEach(NamespaceElection::concludeDrain);
-        service.getCamelContext().getLifecycleStrategies().removeAll(List.of(contextWatch, partitions));
+        service.getCamelContext().getLifecycleStrategies().remove(contextWatch);
+        partitions.removeFrom(service.getCamelContext());
         member.close();
     }
 
@@ -135,6 +138,12 @@ public final class ClusterViews implements ContextWatch.Listener {
             elections.values().forEach(NamespaceElection::leaveWithContext);
             member.balancer().ifPresent(Balancer::wake);
         }
+        ShutdownStrategy shutdown = service.getCamelContext().getShutdownStrategy();
+        member.engineIfOpen()
+                .ifPresent(open -> member.listenerCalls()
+                        .await(
+                                Duration.ofMillis(shutdown.getTimeUnit().toMillis(shutdown.getTimeout())),
+                                open.redlock().ticker()));
     }
 
     private void logDrain() {
@@ -165,12 +174,24 @@ public final class ClusterViews implements ContextWatch.Listener {
                 .sorted(Comparator.comparing(NamespaceReport::namespace))
                 .toList();
         EngineState engine = member.monitor().state().orElseGet(() -> EngineState.closed(member.id()));
-        return new ServiceReport(member.label(), engine, member.isLeaving(), member.members(), namespaces)
-                .withShares(member.balancer().map(Balancer::shares).orElse(Map.of()));
+        Map<String, Integer> shares = member.balancer().map(Balancer::shares).orElse(Map.of());
+        List<String> missing =
+                member.engineIfOpen().isPresent() && service.getCamelContext().isStarted()
+                        ? partitions.missing(service.getCamelContext())
+                        : List.of();
+        return new ServiceReport(
+                member.label(),
+                engine,
+                member.isLeaving(),
+                member.members(),
+                namespaces,
+                new TreeMap<>(shares),
+                missing);
     }
 
     private void startWatches(CamelEngine engine) {
         contextWatch.start(engine);
+        partitions.followReloads(service.getCamelContext(), engine);
         if (service.isBalance()) {
             member.startBalancing(engine, elections.values());
         }

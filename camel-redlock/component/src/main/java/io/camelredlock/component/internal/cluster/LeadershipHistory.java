@@ -86,7 +86,8 @@ final class LeadershipHistory implements ElectionListener {
     @Override
     public void lost(LeaderElection election, Loss loss) {
         listeners.lost();
-        recordLoss(loss.toString());
+        // The election calls every orderly end "disabled", also a move for balance.
+        recordLoss(loss.reason() == Loss.Reason.RELEASED ? IN_ORDER : loss.toString());
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class LocalMember {
     private final Consumer<CamelEngine> onOpen;
     private final EngineMonitor monitor;
     private final MemberWatch memberWatch;
+    private final ListenerCalls listenerCalls = new ListenerCalls();
 
     private volatile @Nullable CamelEngine engine;
     private volatile @Nullable Balancer balancer;
@@ -155,6 +156,10 @@ public final class LocalMember {
      */
     String label() {
         return label;
+    }
+
+    ListenerCalls listenerCalls() {
+        return listenerCalls;
     }
 
     EngineMonitor monitor() {

@@ -37,7 +37,7 @@ final class NamespaceDrain {
 
     /** Drains because the context stops. */
     void atStop(Consumer<CompletionStage<?>> releaseAfter) {
-        begin(() -> Drain.atStop(view, whenForced), releaseAfter);
+        begin(() -> Drain.atStop(view, listeners::areIdle, whenForced), releaseAfter);
     }
 
     /** Joins a running drain. A new drain starts last, so that it sees the listeners that it must wait for. */
@@ -72,6 +72,11 @@ final class NamespaceDrain {
     void conclude() {
         listeners.masterDrain().ifPresent(MasterDrain::end);
         running().ifPresent(Drain::conclude);
+    }
+
+    /** Says for what the running drain waits; empty if none runs. */
+    Optional<String> waitsFor() {
+        return running().map(Drain::waitsFor);
     }
 
     private Optional<Drain> running() {

@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.balance.Assignment;
 import io.camelredlock.component.internal.balance.BalancedElection;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.routes.MasterDrain;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Resource;
@@ -29,6 +30,8 @@ public final class NamespaceElection implements BalancedElection {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceElection.class);
     private static final CompletionStage<Void> NOTHING_TO_DRAIN = CompletableFuture.completedStage(null);
+
+    private static final Duration SILENT_DRAIN = Duration.ofSeconds(1);
 
     private final AbstractCamelClusterView view;
     private final Lock viewLock;
@@ -251,7 +254,8 @@ public final class NamespaceElection implements BalancedElection {
     }
 
     private void leave(Consumer<CompletionStage<?>> releaseAfter) {
-        if (isLeading()) {
+        boolean led = isLeading();
+        if (led) {
             listeners.drainMasterRoutes(() -> fencingToken().isPresent());
         }
         drain.atLoss(drained -> {
@@ -259,6 +263,20 @@ public final class NamespaceElection implements BalancedElection {
             history.resigned();
             listeners.lost();
         });
+        if (led) {
+            member.engine().schedule(SILENT_DRAIN, this::logDrain);
+        }
+    }
+
+    /** Says for what this member waits before it releases the leadership; empty unless it drains one. */
+    public Optional<String> waitsFor() {
+        return fencingToken().isPresent() ? drain.waitsFor().map(SafeText::line) : Optional.empty();
+    }
+
+    private void logDrain() {
+        waitsFor()
+                .ifPresent(work ->
+                        LOG.info("This member is draining '{}' and waits for {}", SafeText.line(namespace()), work));
     }
 
     void concludeDrain() {

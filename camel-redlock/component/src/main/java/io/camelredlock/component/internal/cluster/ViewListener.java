@@ -25,7 +25,7 @@ final class ViewListener {
     private final BooleanSupplier silent;
     private final Supplier<Update> updates;
     private final CamelClusterEventListener listener;
-    private final CoalescingTask delivery = new CoalescingTask("deliver a leadership event", this::deliver);
+    private final CoalescingTask delivery;
 
     private volatile boolean removed;
     private @Nullable Update delivered;
@@ -34,12 +34,14 @@ final class ViewListener {
     ViewListener(
             CamelClusterView view,
             CamelClusterEventListener listener,
+            ListenerCalls calls,
             BooleanSupplier silent,
             Supplier<Update> updates) {
         this.silent = silent;
         this.updates = updates;
         this.view = view;
         this.listener = listener;
+        this.delivery = new CoalescingTask("deliver a leadership event", () -> calls.run(listener, this::deliver));
     }
 
     boolean is(CamelClusterEventListener other) {

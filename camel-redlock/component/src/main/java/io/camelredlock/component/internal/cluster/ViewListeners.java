@@ -49,7 +49,11 @@ public final class ViewListeners {
      */
     public void add(CamelClusterEventListener listener) {
         ViewListener added = new ViewListener(
-                view, listener, this::isSilent, () -> new ViewListener.Update(state.get(), repeats.get()));
+                view,
+                listener,
+                member.listenerCalls(),
+                this::isSilent,
+                () -> new ViewListener.Update(state.get(), repeats.get()));
         if (view.isRunAllowed()) {
             added.delivery().runNow(() -> all.add(added));
         } else {
@@ -105,7 +109,12 @@ public final class ViewListeners {
 
     /** Whether all listeners have seen all changes and have returned. */
     boolean areSettled() {
-        return !isHeldBack() && all.stream().map(ViewListener::delivery).allMatch(CoalescingTask::isSettled);
+        return !isHeldBack() && areIdle();
+    }
+
+    /** Whether no listener is being called. */
+    boolean areIdle() {
+        return all.stream().map(ViewListener::delivery).allMatch(CoalescingTask::isSettled);
     }
 
     private void repeat() {

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * A snapshot of a cluster service.
@@ -13,6 +12,7 @@ import java.util.TreeMap;
  * @param service the label of the service
  * @param members the ids of all members of the cluster
  * @param shares how many namespaces each member should lead, by its id; empty unless the service balances
+ * @param missingPartitions the ids of the partitions' routes that have been removed
  */
 public record ServiceReport(
         String service,
@@ -20,7 +20,8 @@ public record ServiceReport(
         boolean leaving,
         Set<String> members,
         List<NamespaceReport> namespaces,
-        Map<String, Integer> shares)
+        Map<String, Integer> shares,
+        List<String> missingPartitions)
         implements EngineReport {
 
     /** A report of a service that does not balance. */
@@ -30,11 +31,7 @@ public record ServiceReport(
             boolean leaving,
             Set<String> members,
             List<NamespaceReport> namespaces) {
-        this(service, engine, leaving, members, namespaces, Map.of());
-    }
-
-    public ServiceReport withShares(Map<String, Integer> byMember) {
-        return new ServiceReport(service, engine, leaving, members, namespaces, new TreeMap<>(byMember));
+        this(service, engine, leaving, members, namespaces, Map.of(), List.of());
     }
 
     @Override
@@ -46,6 +43,9 @@ public record ServiceReport(
         map.put("members", List.copyOf(members));
         if (!shares.isEmpty()) {
             map.put("shares", shares);
+        }
+        if (!missingPartitions.isEmpty()) {
+            map.put("missingPartitions", missingPartitions);
         }
         map.put("namespaces", namespaces.stream().map(NamespaceReport::asMap).toList());
         return map;
@@ -60,6 +60,9 @@ public record ServiceReport(
                 .append(shareOf(each))
                 .append('\n'));
         namespaces.forEach(namespace -> text.append("  ").append(namespace).append('\n'));
+        if (!missingPartitions.isEmpty()) {
+            text.append("  MISSING PARTITIONS ").append(missingPartitions).append('\n');
+        }
         return text.toString();
     }
 

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class Drain {
 
     private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
+    private static final int MOST_NAMED = 5;
     private static final long LONGEST_PAUSE_MILLIS = 20;
 
     private final List<WatchedRoute> routes;
@@ -55,9 +56,9 @@ public final class Drain {
 
     /**
      * Waits, while the context stops, for the routes of the namespace and for unclustered routes, which they may feed.
-     * If the namespace has no routes, its work may run anywhere, so all routes must stop.
+     * If the namespace has no routes, its work may run anywhere, so all routes must stop. A listener that is under way may still start a route, so the drain waits for it too.
      */
-    public static Drain atStop(CamelClusterView view, Runnable whenForced) {
+    public static Drain atStop(CamelClusterView view, BooleanSupplier listenersDone, Runnable whenForced) {
         List<Route> routes = view.getCamelContext().getRoutes();
         boolean hasRoutes = routes.stream().anyMatch(route -> NamespaceRoutes.isUnder(route, view.getNamespace()));
         List<WatchedRoute> watched = routes.stream()
@@ -68,12 +69,21 @@ public final class Drain {
                         ? WatchedRoute.work(route)
                         : WatchedRoute.stopping(route))
                 .toList();
-        return new Drain(watched, () -> true, whenForced);
+        return new Drain(watched, listenersDone, whenForced);
     }
 
     /** Completes when all work has ended. */
     public CompletableFuture<Void> drained() {
         return drained;
+    }
+
+    /** Says, in words for operators, what keeps the drain from ending. */
+    public String waitsFor() {
+        List<String> busy = routes.stream()
+                .flatMap(route -> route.runningWork().stream())
+                .limit(MOST_NAMED)
+                .toList();
+        return busy.isEmpty() ? "its consumers and listeners" : String.join(", ", busy);
     }
 
     public synchronized boolean isOver() {

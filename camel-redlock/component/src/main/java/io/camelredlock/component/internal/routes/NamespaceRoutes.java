@@ -2,7 +2,10 @@
 package io.camelredlock.component.internal.routes;
 
 import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.component.master.MasterEndpoint;
@@ -31,6 +34,14 @@ public final class NamespaceRoutes {
         return namespacesOf(route).anyMatch(of -> of.equals(namespace) || of.equals(UNREADABLE));
     }
 
+    /** Returns the namespaces in whose routes an exchange runs at this moment. */
+    public static Set<String> busyNamespaces(CamelContext context) {
+        return context.getRoutes().stream()
+                .filter(route -> context.getInflightRepository().size(route.getRouteId()) > 0)
+                .flatMap(NamespaceRoutes::namespacesOf)
+                .collect(Collectors.toSet());
+    }
+
     static boolean isClustered(Route route) {
         return namespacesOf(route).findAny().isPresent();
     }
@@ -55,6 +66,11 @@ public final class NamespaceRoutes {
         }
         Object namespace = isClusteredPolicy(policy) ? PrivateFields.read(policy, CLUSTERED_POLICY, "namespace") : null;
         return Stream.ofNullable(namespace).map(read -> read instanceof String name ? name : UNREADABLE);
+    }
+
+    /** Whether the listener belongs to a ClusteredRoutePolicy. */
+    public static boolean isPolicyListener(Object listener) {
+        return listener.getClass().getName().startsWith(CLUSTERED_POLICY + "$");
     }
 
     private static boolean isClusteredPolicy(RoutePolicy policy) {

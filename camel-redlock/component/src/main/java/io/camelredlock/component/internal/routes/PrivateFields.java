@@ -2,6 +2,8 @@
 package io.camelredlock.component.internal.routes;
 
 import java.lang.reflect.Field;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,8 @@ final class PrivateFields {
 
     private static final Logger LOG = LoggerFactory.getLogger(PrivateFields.class);
 
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
     private PrivateFields() {}
 
     static @Nullable Object read(Object target, String declaringClass, String name) {
@@ -33,8 +37,27 @@ final class PrivateFields {
             field.setAccessible(true);
             return field.get(target);
         } catch (ReflectiveOperationException | RuntimeException unreadable) {
-            LOG.debug("Cannot read the field {} of {}", name, target, unreadable);
+            if (REPORTED.add(declaringClass + "." + name)) {
+                LOG.warn(
+                        "Cannot read the field {} of {}, so {}. Use a supported Camel release, and allow reflection on"
+                                + " this class. The cause is {}",
+                        name,
+                        declaringClass,
+                        consequenceOf(name),
+                        unreadable.toString());
+            }
             return UNKNOWN;
         }
+    }
+
+    private static String consequenceOf(String field) {
+        return switch (field) {
+            case "delegatedConsumer", "view" ->
+                "master: routes cannot finish their running exchanges at a stop or a move";
+            case "forceCompletionOnStop" -> "aggregators in master: routes lose their open groups at a stop or a move";
+            case "namespace" ->
+                "every namespace waits for the routes of all ClusteredRoutePolicies before it is released";
+            default -> "health and resignWhenIdle may misjudge which routes are idle";
+        };
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.routes;
 
+import java.util.Optional;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.ServiceStatus;
@@ -41,9 +42,10 @@ public final class WatchedRoute {
     private final InflightRepository inflight;
     private final String id;
     private final boolean master;
-    private final @Nullable StatefulService consumer;
+    private final Route route;
     private final @Nullable MasterRoute finishing;
     private final Input input;
+    private @Nullable StatefulService consumer;
     private boolean wasBusy;
 
     private WatchedRoute(Route route, Input input) {
@@ -51,7 +53,7 @@ public final class WatchedRoute {
         this.inflight = context.getInflightRepository();
         this.id = route.getRouteId();
         this.master = NamespaceRoutes.isMaster(route);
-        this.consumer = route.getConsumer() instanceof StatefulService stateful ? stateful : null;
+        this.route = route;
         this.finishing = MasterRoute.of(route).orElse(null);
         this.input = input;
     }
@@ -71,7 +73,19 @@ public final class WatchedRoute {
         return new WatchedRoute(route, NamespaceRoutes.stopsWithLeadership(route) ? Input.FOLLOWING : Input.ANY);
     }
 
+    /** Describes the exchanges that run in the route; empty if none does. Any thread may call this. */
+    Optional<String> runningWork() {
+        int running = inflight.size(id);
+        return running == 0
+                ? Optional.empty()
+                : Optional.of(
+                        running + (running == 1 ? " running exchange" : " running exchanges") + " of route " + id);
+    }
+
     Activity activity() {
+        if (route.getConsumer() instanceof StatefulService present) {
+            consumer = present; // each start of the route creates a new consumer
+        }
         boolean before = wasBusy;
         wasBusy = inflight.size(id) + pending() > 0;
         if (wasBusy) {

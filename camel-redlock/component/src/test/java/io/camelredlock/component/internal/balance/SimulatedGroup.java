@@ -111,7 +111,7 @@ final class SimulatedGroup {
             member.draining.stream().forEach(holders::remove);
             member.draining.clear();
         }
-        Planner.Step step = member.planner.next(situationOf(member), now);
+        Planner.Step step = member.planner.next(situationOf(member), namespace -> false, now);
         moves += step.giveUp().cardinality();
         changes += step.giveUp().cardinality();
         member.leads.andNot(step.giveUp());

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated("captures the log")
+final class PrivateFieldsTest {
+
+    @Test
+    void warnsOnceOfAnUnreadableFieldAndSaysWhatStopsWorking() {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream usual = System.err;
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try {
+            for (int time = 0; time < 2; time++) {
+                assertThat(PrivateFields.read(this, getClass().getName(), "delegatedConsumer"))
+                        .isSameAs(PrivateFields.UNKNOWN);
+            }
+        } finally {
+            System.setErr(usual);
+        }
+
+        assertThat(log.toString(StandardCharsets.UTF_8))
+                .contains("WARN")
+                .containsOnlyOnce("master: routes cannot finish their running exchanges");
+    }
+}
