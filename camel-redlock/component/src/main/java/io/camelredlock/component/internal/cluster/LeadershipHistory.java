@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
 import org.apache.camel.util.StopWatch;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ final class LeadershipHistory implements ElectionListener {
 
     private final BooleanSupplier isLeading;
     private final BiConsumer<RedlockClusterEvent.Kind, String> events;
+    private final Supplier<Optional<String>> leader;
     private final ViewListeners listeners;
     private final AtomicInteger transitions = new AtomicInteger();
     private volatile String lastLoss = "";
@@ -38,8 +40,12 @@ final class LeadershipHistory implements ElectionListener {
     private Optional<String> announced = Optional.empty();
 
     LeadershipHistory(
-            ViewListeners listeners, BooleanSupplier isLeading, BiConsumer<RedlockClusterEvent.Kind, String> events) {
+            ViewListeners listeners,
+            BooleanSupplier isLeading,
+            Supplier<Optional<String>> leader,
+            BiConsumer<RedlockClusterEvent.Kind, String> events) {
         this.isLeading = isLeading;
+        this.leader = leader;
         this.events = events;
         this.listeners = listeners;
     }
@@ -91,9 +97,12 @@ final class LeadershipHistory implements ElectionListener {
     }
 
     @Override
-    public void leaderChanged(LeaderElection election, Optional<String> leader) {
+    public void leaderChanged(LeaderElection election, Optional<String> holder) {
         listeners.changed();
-        recordLeader(election.namespace(), leader);
+        Optional<String> named = leader.get(); // the holder may still be in a takeover wait
+        if (!named.equals(Optional.of(election.memberId()))) {
+            recordLeader(election.namespace(), named);
+        }
     }
 
     /** The election and the balancer may both report the same leader. */

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.camel.CamelContext;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
@@ -39,6 +40,7 @@ public final class NamespaceElection implements BalancedElection {
     private final ViewListeners listeners;
     private final LeadershipHistory history;
     private final NamespaceDrain drain;
+    private final NamedLeader named = new NamedLeader();
     private volatile @Nullable LeaderElection election;
     private volatile @Nullable CamelEngine engine;
     private volatile boolean disabled;
@@ -57,7 +59,7 @@ public final class NamespaceElection implements BalancedElection {
         this.listeners = new ViewListeners(view, member, this::state);
         this.drain = new NamespaceDrain(view, member, listeners, this::abandon);
         this.history = new LeadershipHistory(
-                listeners, this::isLeading, (kind, detail) -> member.publish(kind, report(), detail));
+                listeners, this::isLeading, this::leaderId, (kind, detail) -> member.publish(kind, report(), detail));
     }
 
     public AbstractCamelClusterView view() {
@@ -80,7 +82,8 @@ public final class NamespaceElection implements BalancedElection {
     }
 
     public Optional<String> leaderId() {
-        return resting ? assignment.leader() : observedLeader();
+        CamelEngine open = engine;
+        return resting || open == null ? assignment.leader() : named.of(observedLeader(), open.redlock());
     }
 
     @Override
@@ -189,9 +192,24 @@ public final class NamespaceElection implements BalancedElection {
     @Override
     public void giveUp() {
         whileInUse(current -> {
-            leave(current::disable);
+            leave(current::disable, this::callOffMove);
             assignment = Assignment.OBSERVE;
         });
+    }
+
+    /** Continues the term, unless the member has found another reason to end it since the move began. */
+    private boolean callOffMove() {
+        whileInUse(current -> {
+            if (!disabled && view.getCamelContext().isStarted()) {
+                LOG.info(
+                        "This member keeps '{}' and tries to move it later, because {} did not end within Camel's shutdown timeout",
+                        SafeText.line(namespace()),
+                        waitsFor().orElse("its work"));
+                assignment = Assignment.COMPETE;
+                competeOrObserve(current);
+            }
+        });
+        return !isDraining();
     }
 
     /**
@@ -199,6 +217,10 @@ public final class NamespaceElection implements BalancedElection {
      * Camel has already called the startup listeners that trigger its consumer.
      */
     void followContext() {
+        LeaderElection observed = election;
+        if (observed != null && named.needsAnotherLook()) {
+            history.leaderChanged(observed, observedLeader());
+        }
         if (isOutOfStep()) {
             whileInUse(current -> {
                 if (isOutOfStep()) {
@@ -254,9 +276,13 @@ public final class NamespaceElection implements BalancedElection {
     }
 
     private void leave(Consumer<CompletionStage<?>> releaseAfter) {
+        leave(releaseAfter, () -> false);
+    }
+
+    private void leave(Consumer<CompletionStage<?>> releaseAfter, BooleanSupplier callOff) {
         boolean led = isLeading();
         if (led) {
-            listeners.drainMasterRoutes(() -> fencingToken().isPresent());
+            listeners.drainMasterRoutes(() -> fencingToken().isPresent(), callOff);
         }
         drain.atLoss(drained -> {
             releaseAfter.accept(drained);

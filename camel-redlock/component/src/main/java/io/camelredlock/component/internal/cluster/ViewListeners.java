@@ -76,8 +76,8 @@ public final class ViewListeners {
     }
 
     /** Holds all notifications back until the {@code master:} routes have finished their work. */
-    void drainMasterRoutes(BooleanSupplier holdsLease) {
-        MasterDrain drain = new MasterDrain(view, member.engine(), holdsLease, this::lost);
+    void drainMasterRoutes(BooleanSupplier holdsLease, BooleanSupplier callOff) {
+        MasterDrain drain = new MasterDrain(view, member.engine(), holdsLease, callOff, this::lost);
         if (drain.isRunning()) {
             masterDrain = drain;
             drain.start();

@@ -5,11 +5,11 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.spi.ShutdownStrategy;
-import org.apache.camel.util.StopWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,20 +30,28 @@ public final class MasterDrain {
     private final CamelClusterView view;
     private final CamelEngine engine;
     private final BooleanSupplier holdsLease;
+    private final BooleanSupplier callOff;
     private final Runnable whenOver;
     private final List<MasterRoute> routes;
-    private final StopWatch watch = new StopWatch();
+    private final long startNanos;
     private final AtomicBoolean running;
     private final CoalescingTask advance = new CoalescingTask("drain the master: routes", this::advanceRoutes);
 
     /** An exchange between a queue and its route is counted nowhere, so two checks must agree. */
     private boolean wasQuiet;
 
-    /** Runs {@code whenOver} after the work, after Camel's shutdown timeout, or when {@code holdsLease} turns false. */
-    public MasterDrain(CamelClusterView view, CamelEngine engine, BooleanSupplier holdsLease, Runnable whenOver) {
+    /** Runs {@code whenOver} after the work, after Camel's shutdown timeout, or when {@code holdsLease} turns false. At the timeout it first asks {@code callOff} to keep the leadership instead. */
+    public MasterDrain(
+            CamelClusterView view,
+            CamelEngine engine,
+            BooleanSupplier holdsLease,
+            BooleanSupplier callOff,
+            Runnable whenOver) {
         this.view = view;
         this.engine = engine;
         this.holdsLease = holdsLease;
+        this.callOff = callOff;
+        this.startNanos = engine.redlock().ticker().nanos();
         this.whenOver = whenOver;
         this.routes = view.getCamelContext().getRoutes().stream()
                 .flatMap(route -> MasterRoute.of(route).stream())
@@ -106,14 +114,21 @@ public final class MasterDrain {
     private boolean isQuiet(MasterRoute route) {
         return route.isFinishing()
                 ? route.unfinished() == 0
-                : !route.runsUnder(view) || watch.taken() > CONSUMER_START_MILLIS;
+                : !route.runsUnder(view) || millisTaken() > CONSUMER_START_MILLIS;
+    }
+
+    private long millisTaken() {
+        return TimeUnit.NANOSECONDS.toMillis(engine.redlock().ticker().nanos() - startNanos);
     }
 
     private boolean isOverdue() {
         ShutdownStrategy shutdown = view.getCamelContext().getShutdownStrategy();
         long limit = shutdown.getTimeUnit().toMillis(shutdown.getTimeout());
-        if (watch.taken() <= limit) {
+        if (millisTaken() <= limit) {
             return false;
+        }
+        if (routes.stream().anyMatch(route -> route.unfinished() > 0) && callOff.getAsBoolean()) {
+            return true;
         }
         LOG.warn(
                 "The routes of '{}' did not finish within Camel's shutdown timeout of {} ms. Stopping them, so their"
