@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
+import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
+import io.camelredlock.core.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,19 +30,28 @@ final class PendingReleases {
         pending.addLast(new Pending(release, nowNanos + release.ttlMillis() * 1_000_000));
     }
 
-    /** Sends all releases, in batches. Their callers already have their answers. */
+    /** Sends all releases, in batches. Their callers already have their answers. Those that the server refuses stay for the next time. */
     void deliver(long nowNanos, Consumer<List<Call>> send) {
+        List<Pending> refused = new ArrayList<>();
         List<Pending> next = take(BatchSize.LARGEST, nowNanos);
         while (!next.isEmpty()) {
             try {
                 send.accept(next.stream()
-                        .map(each -> new Call(each.release(), answer -> {}))
+                        .map(each -> new Call(each.release(), answer -> keepIfRefused(each, answer, refused)))
                         .toList());
             } catch (RuntimeException undelivered) {
                 giveBack(next);
+                giveBack(refused);
                 throw undelivered;
             }
             next = take(BatchSize.LARGEST, nowNanos);
+        }
+        giveBack(refused);
+    }
+
+    private static void keepIfRefused(Pending release, Answer answer, List<Pending> refused) {
+        if (answer.outcome() == Outcome.FAILED || answer.outcome() == Outcome.INELIGIBLE) {
+            refused.add(release);
         }
     }
 

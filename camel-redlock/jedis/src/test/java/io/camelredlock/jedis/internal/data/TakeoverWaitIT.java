@@ -77,7 +77,7 @@ final class TakeoverWaitIT {
             Engines.pass(LONGEST_HOLD);
             Engines.await().until(() -> Long.parseLong(movable.redis.info("uptime_in_seconds")) > 23);
             for (Scene used : List.of(flushed, reset)) {
-                Redlock holder = used.member();
+                Redlock holder = used.localMember();
                 holdsAtOnce(holder, "job");
                 holder.close();
                 used.redis.flush();
@@ -86,12 +86,10 @@ final class TakeoverWaitIT {
             promoted.redis.command("REPLICAOF", "127.0.0.1", Unreachable.port());
             promoted.redis.command("REPLICAOF", "NO", "ONE");
 
-            holdsAtOnce(idle.member(), "first");
-            holdsAtOnce(idle.member(), "second");
-            List.of(flushed, reset, promoted).forEach(scene -> assertWholeWait(scene.member(), "job"));
-            assertWholeWait(
-                    movable.member(movable.address().addressLag(Duration.ofSeconds(1)), RedlockOptions.builder()),
-                    "job");
+            holdsAtOnce(idle.localMember(), "first");
+            holdsAtOnce(idle.localMember(), "second");
+            List.of(flushed, reset, promoted).forEach(scene -> assertWholeWait(scene.localMember(), "job"));
+            assertWholeWait(movable.member(), "job");
         }
     }
 
@@ -276,6 +274,11 @@ final class TakeoverWaitIT {
 
         JedisOptionsBuilder address() {
             return Engines.options().nodes(link.address());
+        }
+
+        /** A member that uses the port of the server itself, which cannot move (S-T7). */
+        Redlock localMember() {
+            return member(Engines.options().nodes(redis.address()), RedlockOptions.builder());
         }
 
         Redlock member() {

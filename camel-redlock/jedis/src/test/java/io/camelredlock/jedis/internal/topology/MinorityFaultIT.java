@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
 
-/** A contended lock keeps changing hands after one of three nodes has lost its data or failed over (S-A7). */
+/** A contended lock keeps changing hands after one of three nodes has lost its data or failed over (S-A7, S-C3). */
 @Tag("slow")
 final class MinorityFaultIT {
 
@@ -51,6 +52,35 @@ final class MinorityFaultIT {
     void oneShardFailsOver() {
         contendAfter(
                 RedisNodes.builder().cluster(), nodes -> nodes.replication().failOver(0));
+    }
+
+    /** By default all shards refuse commands for a moment during a fail-over. Here they do so because a slot has no owner. */
+    @Test
+    @Tag("scenario")
+    void aReleaseThatTheClusterRefusedIsDeliveredLater() throws InterruptedException {
+        try (RedisNodes nodes = RedisNodes.builder().cluster().start();
+                Members members = new Members()) {
+            Redlock engine = awaitVotes(members.connect(
+                    on(nodes.addresses()), RedlockOptions.builder().ttl(MAX_TTL)));
+            Lease lease = Members.acquire(engine, "orders");
+            patiently()
+                    .until(() -> nodes.stream()
+                            .noneMatch(master -> master.keys("*redlock:orders").isEmpty()));
+            nodes.forEach(master -> master.command("CLUSTER", "DELSLOTS", "0"));
+            patiently()
+                    .until(() -> nodes.stream()
+                            .allMatch(master -> master.ask(Jedis::clusterInfo).contains("cluster_state:fail")));
+            patiently().until(lease.releaseAsync().toCompletableFuture()::isDone);
+            long checks = nodes.get(1).calls("info");
+            patiently().until(() -> nodes.get(1).calls("info") > checks + 12); // The first repetitions are refused too.
+            assertThat(nodes.get(1).keys("*redlock:orders")).isNotEmpty();
+
+            nodes.get(0).command("CLUSTER", "ADDSLOTS", "0");
+
+            patiently()
+                    .until(() -> nodes.stream()
+                            .allMatch(master -> master.keys("*redlock:orders").isEmpty()));
+        }
     }
 
     private void contendAfter(RedisNodes.Builder servers, Consumer<RedisNodes> fault) {
