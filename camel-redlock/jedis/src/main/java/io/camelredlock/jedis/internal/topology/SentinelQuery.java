@@ -71,7 +71,9 @@ final class SentinelQuery implements Witness.Query<SentinelView> {
             whenFailingOver.run();
         }
         List<?> named = list(read(connection));
-        Master master = new Master(address(named.get(0), named.get(1)), field(state, "config-epoch"));
+        long epoch = Long.parseLong(
+                field(state, "config-epoch")); // Nonsense must fail here, where it costs only this answer.
+        Master master = new Master(address(named.get(0), named.get(1)), Long.toString(epoch));
         boolean isSwitched = master.address().equals(address(field(state, "ip"), field(state, "port")));
         return new SentinelView(
                 new WitnessReport(sentinelId, master, group.addresses().size(), askedNanos),

@@ -73,6 +73,21 @@ final class WitnessedLocatorTest implements Ticker {
         assertThat(locator.bind().master()).isEqualTo(new Master(first.master().address(), "3"));
     }
 
+    @Test
+    void survivesAnEpochThatIsNoNumber() throws IOException {
+        FakeWitness sentinel = witness();
+        String state = "flags master ip master.invalid port 1 runid redis role-reported-time 3600000 config-epoch soon";
+        sentinel.restart(subcommand -> subcommand.equals("MASTER")
+                ? List.of(state.split(" "))
+                : sentinel("run-1", 1).apply(subcommand));
+        MasterLocator locator = locate("redis-sentinel://" + sentinel.address() + "#m");
+        patiently().untilAsserted(() -> assertThatThrownBy(locator::bind).hasMessageContaining("soon"));
+
+        sentinel.restart(sentinel("run-1", 1));
+
+        assertThat(awaitMandate(locator).master().epoch()).isEqualTo("1");
+    }
+
     /** S-M5. */
     @Test
     void ignoresUptimeOfSentinelThatItSawRestart() throws IOException {
