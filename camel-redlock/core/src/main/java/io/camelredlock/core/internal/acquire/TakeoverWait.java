@@ -90,10 +90,9 @@ final class TakeoverWait {
     }
 
     /** Ends the wait without tokens, because another attempt may need a shorter one (S-A7). */
-    CompletableFuture<Optional<List<Long>>> avoid() {
+    void avoid() {
         isAvoided = true;
         giveUp();
-        return fences;
     }
 
     private void mint(HeldLease lease) {
