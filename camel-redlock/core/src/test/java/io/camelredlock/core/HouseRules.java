@@ -91,6 +91,8 @@ public final class HouseRules {
     static final ArchRule THREADS_COME_FROM_OUTSIDE = noClasses()
             .that()
             .doNotHaveFullyQualifiedName("io.camelredlock.jedis.internal.node.StandaloneThreads")
+            .and()
+            .doNotHaveFullyQualifiedName("io.camelredlock.component.internal.engine.PlatformThreads")
             .should()
             .accessTargetWhere(makesThreads())
             .allowEmptyShould(true);

@@ -58,8 +58,7 @@ public final class CamelEngine {
         listeners = executor(owner, "RedlockListeners", LISTENER_THREADS, LISTENER_THREADS);
         events = executor(owner, "RedlockEvents", 1, 1);
         routes = executor(owner, "RedlockRoutes", ROUTE_THREADS, Integer.MAX_VALUE);
-        redlock = JedisRedlock.connect(
-                connection, options.rules(), task -> threads.newThread("RedlockNode", task), callbacks, metrics);
+        redlock = JedisRedlock.connect(connection, options.rules(), new PlatformThreads(threads), callbacks, metrics);
     }
 
     private Executor executor(Object owner, String name, int usual, int max) {

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.engine;
+
+import java.util.concurrent.ThreadFactory;
+import org.apache.camel.spi.ExecutorServiceManager;
+
+/**
+ * Creates the threads that extend leases and talk to Redis. Camel's own factory may create virtual threads, and those
+ * do not run while busy routes occupy all carrier threads, so the leases would expire.
+ */
+record PlatformThreads(ExecutorServiceManager names) implements ThreadFactory {
+
+    @Override
+    public Thread newThread(Runnable task) {
+        Thread thread = new Thread(task, names.resolveThreadName("RedlockNode"));
+        thread.setDaemon(true);
+        return thread;
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.testkit.JvmProcess;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.camel.CamelContext;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+
+/** Camel runs on virtual threads with one carrier thread, as in a container with one CPU. */
+@Tag("slow")
+@Tag("scenario")
+@Tag("virtual-threads")
+@EnabledForJreRange(min = JRE.JAVA_21)
+class VirtualThreadsIT {
+
+    private static final String RESULT = "result: ";
+
+    @Test
+    void aStepThatComputesForLongerThanTheTtlKeepsItsLockAndTheLeadership() {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        try (RedisNodes redis = RedisNodes.start(1);
+                JvmProcess member = JvmProcess.of(Member.class)
+                        .jvmOptions(
+                                "-Dcamel.threads.virtual.enabled=true", "-Djdk.virtualThreadScheduler.parallelism=1")
+                        .arguments(redis.addresses())
+                        .onLine(lines::add)
+                        .start()) {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> !member.isAlive() || lines.stream().anyMatch(line -> line.startsWith(RESULT)));
+
+            assertThat(lines).contains(RESULT + "leads after a step on a VirtualThread");
+        }
+    }
+
+    /** Reports from the step after the long one, which an exchange that has lost its lock does not reach. */
+    public static final class Member {
+
+        private Member() {}
+
+        public static void main(String[] arguments) throws Exception {
+            RedlockClusterService cluster = new RedlockClusterService();
+            cluster.setNodes(arguments[0]);
+            CamelContext camel = new DefaultCamelContext();
+            camel.addService(cluster);
+            RouteBuilder.addRoutes(camel, routes -> {
+                routes.onException(Exception.class).process(failed -> System.out.println(RESULT + "failed"));
+                routes.from("master:reports:timer:report?repeatCount=1")
+                        .to("redlock:report")
+                        .process(exchange -> compute(Duration.ofSeconds(15)))
+                        .process(exchange -> report(
+                                cluster.getView("reports").getLocalMember().isLeader()));
+            });
+            camel.start();
+            Thread.currentThread().join();
+        }
+
+        private static void compute(Duration time) {
+            long start = System.nanoTime();
+            while (System.nanoTime() - start < time.toNanos()) {
+                Thread.onSpinWait();
+            }
+        }
+
+        private static void report(boolean leads) {
+            System.out.println(RESULT + (leads ? "leads" : "follows") + " after a step on a "
+                    + Thread.currentThread().getClass().getSimpleName());
+        }
+    }
+}
