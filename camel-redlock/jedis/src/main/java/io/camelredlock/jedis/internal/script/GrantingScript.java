@@ -5,12 +5,16 @@ import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The arguments and the reply of {@code terms.lua}, on which all verbs that write a grant build. */
 abstract class GrantingScript extends VerbScript {
+
+    private static final long TOKENS_PER_MILLI = 1024;
+    private static final long MOST_AHEAD_MILLIS = Duration.ofDays(1).toMillis();
 
     GrantingScript(String file) {
         super(Reads.MARKER, file);
@@ -50,6 +54,18 @@ abstract class GrantingScript extends VerbScript {
                 details.isEmpty()
                         ? command.fences()
                         : Stream.of(details.split(" ", -1)).map(Long::valueOf).toList());
+    }
+
+    /** The engine would adopt a counter that is out of range, and the healthy nodes would then refuse it (S-F1). */
+    @Override
+    final boolean isPossible(Command command, Answer answer, long nodeMillis) {
+        List<Long> counters = answer.fences();
+        if (counters.isEmpty() || counters.equals(command.fences())) {
+            return true;
+        }
+        long highest = (nodeMillis + MOST_AHEAD_MILLIS) * TOKENS_PER_MILLI + 1;
+        return counters.size() == command.resources().size()
+                && counters.stream().allMatch(counter -> counter >= 0 && counter <= highest);
     }
 
     /** The answer to a command that left these fencing counters. */

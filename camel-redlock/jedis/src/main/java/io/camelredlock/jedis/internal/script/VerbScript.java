@@ -74,6 +74,11 @@ abstract class VerbScript {
         return Answer.ok(List.of());
     }
 
+    /** Whether the script can give this answer to the verdict OK, at this time of the node. */
+    boolean isPossible(Command command, Answer answer, long nodeMillis) {
+        return true;
+    }
+
     /** The answer to the verdict HELD. */
     Answer refused(String details) {
         return Answer.held(holder(details));
