@@ -174,7 +174,7 @@ public final class Redlock implements AutoCloseable {
     /**
      * Acquires a lease, extends it while the work runs, and always releases it.
      *
-     * @return the result of the work, which must not be null, or empty if somebody else holds a resource
+     * @return the result of the work; empty if somebody else holds a resource, or if the work returned null
      * @throws LeaseLostException if the lease was lost before the work returned
      * @throws Exception if the work throws
      */

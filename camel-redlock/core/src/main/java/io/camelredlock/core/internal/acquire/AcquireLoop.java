@@ -48,7 +48,7 @@ public final class AcquireLoop implements ReleaseNotifications.Waiter {
             Function<Caller, CompletableFuture<AttemptResult>> attempt) {
         this.timers = nodes.timers();
         this.notifications = notifications;
-        this.plan = new RetryPlan(nodes);
+        this.plan = new RetryPlan(nodes, request.resources().get(0).space() == Resource.Space.LOCK);
         this.request = request;
         this.attempt = attempt;
         this.caller = new Caller(
