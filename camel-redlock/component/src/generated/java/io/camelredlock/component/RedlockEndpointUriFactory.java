@@ -23,8 +23,9 @@ public class RedlockEndpointUriFactory extends org.apache.camel.support.componen
     private static final Set<String> SECRET_PROPERTY_NAMES;
     private static final Map<String, String> MULTI_VALUE_PREFIXES;
     static {
-        Set<String> props = new HashSet<>(21);
+        Set<String> props = new HashSet<>(22);
         props.add("bridgeErrorHandler");
+        props.add("catchUp");
         props.add("exceptionHandler");
         props.add("exchangePattern");
         props.add("extendBy");

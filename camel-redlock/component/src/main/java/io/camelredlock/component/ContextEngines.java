@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.EngineReport;
+import io.camelredlock.component.internal.monitor.JobActions;
 import io.camelredlock.component.internal.monitor.OwnLocks;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.Redlock;
@@ -13,6 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.StatefulService;
 import org.jspecify.annotations.Nullable;
@@ -20,18 +24,23 @@ import org.jspecify.annotations.Nullable;
 /** Finds and describes the engines of a context: those of cluster services, and of components with their own nodes. */
 record ContextEngines(CamelContext context) {
 
-    private record Snapshot(EngineReport report, OwnLocks locks) {
+    private record Snapshot(EngineReport report, OwnLocks locks, List<Map<String, Object>> jobs) {
 
         Map<String, Object> asMap() {
             Map<String, Object> map = report.asMap();
             map.put("locks", locks.asMaps());
             map.put("locksOmitted", locks.omitted());
+            map.put("jobs", jobs);
             return map;
         }
 
         @Override
         public String toString() {
-            return report.toString() + locks;
+            return report.toString()
+                    + locks
+                    + jobs.stream()
+                            .map(job -> "  Job " + SafeText.line(job) + "\n")
+                            .collect(Collectors.joining());
         }
     }
 
@@ -59,6 +68,26 @@ record ContextEngines(CamelContext context) {
                         .redlock());
     }
 
+    CamelEngine engine(@Nullable String name) {
+        return service(name)
+                .map(service -> service.views().member().engine())
+                .orElseGet(() -> context.getComponent(chosen(name), RedlockComponent.class)
+                        .engine()
+                        .get());
+    }
+
+    /** Finds the open engine of a service or component that wraps this one. */
+    Optional<CamelEngine> engineOf(Redlock redlock) {
+        return Stream.concat(
+                        services().values().stream()
+                                .map(service -> service.views().member().engine()),
+                        components().values().stream()
+                                .filter(component -> component.engine().report().isPresent())
+                                .map(component -> component.engine().get()))
+                .filter(engine -> engine.redlock().equals(redlock))
+                .findFirst();
+    }
+
     /** Empty if the name is that of a component. */
     Optional<RedlockClusterService> service(@Nullable String name) {
         return Optional.ofNullable(services().get(chosen(name)));
@@ -84,7 +113,10 @@ record ContextEngines(CamelContext context) {
 
     private List<Snapshot> ofServices() {
         return services().values().stream()
-                .map(service -> snapshot(service.views().report(), service, service::redlock))
+                .map(service -> snapshot(
+                        service.views().report(),
+                        service,
+                        () -> service.views().member().engine()))
                 .toList();
     }
 
@@ -94,13 +126,18 @@ record ContextEngines(CamelContext context) {
                 .forEach((name, component) -> component
                         .engine()
                         .report()
-                        .ifPresent(report -> snapshots.put(name, snapshot(report, component, component::redlock))));
+                        .ifPresent(report -> snapshots.put(name, snapshot(report, component, component.engine()))));
         return snapshots;
     }
 
     /** Asking an owner that is not started for its engine would open one. */
-    private Snapshot snapshot(EngineReport report, StatefulService owner, Supplier<Redlock> engine) {
-        return new Snapshot(report, owner.isStarted() ? OwnLocks.of(context, engine.get()) : OwnLocks.NONE);
+    private Snapshot snapshot(EngineReport report, StatefulService owner, Supplier<CamelEngine> engine) {
+        return owner.isStarted()
+                ? new Snapshot(
+                        report,
+                        OwnLocks.of(context, engine.get().redlock()),
+                        JobActions.asMaps(engine.get().counters().jobs()))
+                : new Snapshot(report, OwnLocks.NONE, List.of());
     }
 
     private Map<String, RedlockClusterService> services() {

@@ -2,11 +2,13 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.monitor.ActionLog;
+import io.camelredlock.component.internal.monitor.JobActions;
 import io.camelredlock.component.internal.monitor.LockActions;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.recipes.ScheduledJob;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +89,26 @@ public final class RedlockAdmin {
      */
     public String enable(String namespace) {
         return namespace(namespace).enable();
+    }
+
+    /**
+     * Runs the latest tick of a scheduled job again, on one member. Refuses while the job runs.
+     *
+     * @return a sentence for the operator
+     */
+    public String runAgain(String job) {
+        return new JobActions(engines.engine(service).counters().jobs(), log).runAgain(job);
+    }
+
+    /**
+     * Adds a job from Java code to the views and meters of its engine. The jobs of routes are there already. It does
+     * nothing if no cluster service or component of the context owns the engine.
+     */
+    public void register(Redlock engine, ScheduledJob job) {
+        engines.engineOf(engine).ifPresent(owner -> {
+            owner.counters().jobs().count(job);
+            owner.counters().jobs().add(job);
+        });
     }
 
     private LockActions locks() {

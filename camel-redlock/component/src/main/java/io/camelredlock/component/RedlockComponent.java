@@ -6,7 +6,7 @@ import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LossGuard;
 import io.camelredlock.component.internal.monitor.LockRoutes;
-import io.camelredlock.component.internal.recipe.WaitingTicks;
+import io.camelredlock.component.internal.recipe.TickJobs;
 import io.camelredlock.core.Redlock;
 import java.util.Map;
 import org.apache.camel.Endpoint;
@@ -29,7 +29,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     private final PropertyConfigurer options = new ComponentOptions(new RedlockComponentConfigurer());
     private final ComponentEngine engine = new ComponentEngine(this);
-    private final WaitingTicks ticks = new WaitingTicks(engine.locks());
+    private final TickJobs ticks = new TickJobs(engine.locks());
 
     @Metadata(
             description =
@@ -72,6 +72,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     @Override
     protected void doStop() throws Exception {
+        ticks.stop();
         engine.close();
         super.doStop();
     }

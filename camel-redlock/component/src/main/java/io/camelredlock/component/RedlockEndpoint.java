@@ -8,8 +8,8 @@ import io.camelredlock.component.internal.lock.EndpointStep;
 import io.camelredlock.component.internal.lock.LockSettings;
 import io.camelredlock.component.internal.lock.RedlockProducer;
 import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.recipe.TickJobs;
 import io.camelredlock.component.internal.recipe.TickStep;
-import io.camelredlock.component.internal.recipe.WaitingTicks;
 import io.camelredlock.core.LeaseRequest;
 import java.util.function.BiFunction;
 import org.apache.camel.AsyncEndpoint;
@@ -63,6 +63,14 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
                     "Makes oncePerTick run once in each slot of this length, aligned to UTC, instead of once per scheduled fire time.",
             javaType = "java.time.Duration")
     private @Nullable Long period;
+
+    @UriParam(
+            label = "producer",
+            description =
+                    "Makes oncePerTick run the latest tick that fell due while no member ran, if it is at most this old. 0 turns that off.",
+            javaType = "java.time.Duration",
+            defaultValue = "0")
+    private long catchUp;
 
     @UriParam(
             label = "producer",
@@ -142,16 +150,17 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     private boolean initialEvent = true;
 
     private boolean isMaxHoldSet;
+    private volatile @Nullable TickStep tickStep;
 
     private final ComponentLocks locks;
-    private final WaitingTicks ticks;
+    private final TickJobs ticks;
     private final BiFunction<String, Runnable, NamespaceWatch> watches;
 
     RedlockEndpoint(
             String uri,
             Component component,
             ComponentLocks locks,
-            WaitingTicks ticks,
+            TickJobs ticks,
             BiFunction<String, Runnable, NamespaceWatch> watches) {
         super(uri, component);
         this.locks = locks;
@@ -163,7 +172,27 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     @Override
     public Producer createProducer() {
         boolean isTick = operation == RedlockOperation.oncePerTick;
-        return new RedlockProducer(this, locks, isTick ? new TickStep(this, period, locks, ticks) : EndpointStep.LOCK);
+        if (catchUp < 0 || (catchUp > 0 && !isTick)) {
+            throw new IllegalArgumentException("catchUp needs operation=oncePerTick and must not be negative, but is "
+                    + catchUp + " ms with operation=" + operation);
+        }
+        return new RedlockProducer(this, locks, isTick ? tickStep() : EndpointStep.LOCK);
+    }
+
+    private synchronized TickStep tickStep() {
+        if (tickStep == null) {
+            tickStep = new TickStep(this, period, catchUp, locks, ticks);
+        }
+        return tickStep;
+    }
+
+    @Override
+    protected void doStop() throws Exception {
+        TickStep step = tickStep;
+        if (step != null) {
+            step.stop(getCamelContext());
+        }
+        super.doStop();
     }
 
     @Override
@@ -208,6 +237,15 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     /** Sets the length of a slot of oncePerTick in milliseconds; null to use the scheduled fire time. */
     public void setPeriod(@Nullable Long period) {
         this.period = period;
+    }
+
+    public long getCatchUp() {
+        return catchUp;
+    }
+
+    /** Sets the age in milliseconds up to which oncePerTick runs a tick that all members have missed; 0 for none. */
+    public void setCatchUp(long catchUp) {
+        this.catchUp = catchUp;
     }
 
     @Override

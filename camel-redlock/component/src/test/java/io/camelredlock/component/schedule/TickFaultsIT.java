@@ -104,7 +104,9 @@ final class TickFaultsIT extends TwoTickingContexts {
 
         assertThat(first.context.getShutdownStrategy().isTimeoutOccurred()).isFalse();
         assertThat(completed).hasValue(1);
-        assertThat(count(first, TICK_DROPPED)).isOne();
+        assertThat(count(first, TICK_DROPPED))
+                .as("while another member could run it")
+                .isZero();
         assertThat(holder).isNotDone();
     }
 

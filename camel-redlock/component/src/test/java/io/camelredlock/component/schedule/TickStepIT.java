@@ -63,7 +63,9 @@ final class TickStepIT extends TwoTickingContexts {
 
         assertThat(work.entries()).containsExactly("60000", "600000");
         assertThat(count(second, TICK_DROPPED)).isZero();
-        assertThat(nodes.get(0).keys("redlock-done:*" + name + "*")).hasSize(1);
+        assertThat(nodes.get(0).keys("redlock-done:*" + name + "*"))
+                .as("the finished and the begun tick")
+                .hasSize(2);
     }
 
     @Test
@@ -92,17 +94,33 @@ final class TickStepIT extends TwoTickingContexts {
         CompletableFuture<Exchange> newer = fire(second, 3_000);
 
         assertThat(ended(older).getException()).isNull();
-        assertThat(count(second, TICK_DROPPED)).isOne();
         ended(fire(second, 3_000));
-        assertThat(count(second, TICK_DROPPED))
-                .as("after the same tick came again")
-                .isOne();
         ended(fire(second, 2_500));
-        assertThat(count(second, TICK_DROPPED)).as("after an older tick came").isEqualTo(2);
+        assertThat(count(second, TICK_DROPPED))
+                .as("while another member could still run them")
+                .isZero();
         workMayEnd.countDown();
         ended(running);
         ended(newer);
         assertThat(work.entries()).containsExactly("1000 begins", "1000 ends", "3000 begins", "3000 ends");
+        assertThat(count(second, TICK_DROPPED)).isEqualTo(2);
+    }
+
+    @Test
+    void aReplacedTickThatAnotherMemberRunsDoesNotCountAsDropped() throws Exception {
+        startBoth(r -> r.from("direct:tick").to(step).process(longWork()));
+        fire(first, 1_000);
+        soon().until(() -> work.has("1000 begins"));
+        CompletableFuture<Exchange> same = fire(second, 1_000);
+        awaitWaiter(second);
+        CompletableFuture<Exchange> next = fire(second, 2_000);
+        ended(same);
+
+        workMayEnd.countDown();
+
+        ended(next);
+        assertThat(work.entries()).containsExactly("1000 begins", "1000 ends", "2000 begins", "2000 ends");
+        assertThat(count(first, TICK_DROPPED) + count(second, TICK_DROPPED)).isZero();
     }
 
     @Test
@@ -207,7 +225,7 @@ final class TickStepIT extends TwoTickingContexts {
         first.start(TestRoutes.of(r -> r.from("direct:tick")
                 .to(step + "&timeout=50&failIfNotAcquired=" + fails)
                 .process(shortWork())));
-        first.heldByOther(name);
+        Lease other = first.heldByOther(name);
 
         Exception failure = ended(fire(first, 1_000)).getException();
 
@@ -215,6 +233,8 @@ final class TickStepIT extends TwoTickingContexts {
                         && refused.holder().orElseThrow().equals(first.otherId()))
                 .isEqualTo(fails);
         assertThat(work.entries()).isEmpty();
+        other.release();
+        soon().until(() -> ended(fire(first, 2_000)) != null && work.has("2000"));
         assertThat(count(first, TICK_DROPPED)).isOne();
     }
 

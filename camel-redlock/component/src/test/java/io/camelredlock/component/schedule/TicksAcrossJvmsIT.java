@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * topology. {@code -Dticks.topology=sentinel} selects one.
  */
 @Tag("slow")
+@Tag("scenario")
 @Tag("workload")
 final class TicksAcrossJvmsIT {
 

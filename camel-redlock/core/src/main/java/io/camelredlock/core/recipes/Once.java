@@ -17,7 +17,6 @@ import io.camelredlock.core.Work;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +86,7 @@ public final class Once {
     /**
      * Calls {@link #begin}, runs the work and marks the key as done. If the work throws, the key stays free.
      *
-     * @return the result of the work, which must not be null, or empty if the key was done
+     * @return the result of the work; empty if the key was done, or if the work returned null
      * @throws LeaseLostException if the lease was lost before the work returned; the work may have stopped early, so the
      *     key is not marked
      * @throws Exception if the work or {@link #begin} throws
@@ -102,7 +101,7 @@ public final class Once {
             T result = work.run(claim.lease(), signal);
             signal.throwIfAborted();
             claim.finish();
-            return Optional.of(Objects.requireNonNull(result, "the work was done and returned null: return a value"));
+            return Optional.ofNullable(result);
         }
     }
 

@@ -31,6 +31,7 @@ public final class Counters {
     static final String OTHER_NAMES = "(other)";
 
     private final Map<Event, Map<String, LongAdder>> counts = new EnumMap<>(Event.class);
+    private final Jobs jobs = new Jobs(this);
     private Listener listener = (event, name, count) -> {};
 
     Counters() {
@@ -42,6 +43,11 @@ public final class Counters {
     /** Call this before anything is counted. */
     public synchronized void setListener(Listener listener) {
         this.listener = listener;
+    }
+
+    /** The scheduled jobs whose ticks are counted here. */
+    public Jobs jobs() {
+        return jobs;
     }
 
     /** Starts the counters at zero. Prometheus misses the first event of a counter that it has not seen before. */

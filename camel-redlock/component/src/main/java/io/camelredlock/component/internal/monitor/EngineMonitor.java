@@ -44,6 +44,9 @@ public final class EngineMonitor {
         CamelEngine engine = new CamelEngine(owner, options, meters);
         meters.watch(engine.redlock());
         engine.counters().setListener(meters::watch);
+        engine.counters()
+                .jobs()
+                .setListener(name -> meters.watchJob(name, engine.counters().jobs()));
         QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
         running = new Running(engine, meters, quorum, label);
         quorum.start();
@@ -66,7 +69,14 @@ public final class EngineMonitor {
         mbeans.register(context, mbean, keys);
         Running open = running;
         if (open != null) {
-            mbeans.register(context, new ManagedLocks(context, open.engine().redlock()), "locks", open.label());
+            mbeans.register(
+                    context,
+                    new ManagedLocks(
+                            context,
+                            open.engine().redlock(),
+                            open.engine().counters().jobs()),
+                    "locks",
+                    open.label());
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import java.util.List;
@@ -18,8 +19,10 @@ public final class ManagedLocks {
     private final CamelContext context;
     private final Redlock redlock;
     private final LockActions actions;
+    private final Jobs jobs;
 
-    ManagedLocks(CamelContext context, Redlock redlock) {
+    ManagedLocks(CamelContext context, Redlock redlock, Jobs jobs) {
+        this.jobs = jobs;
         this.context = context;
         this.redlock = redlock;
         this.actions = new LockActions(redlock, ActionLog.JMX);
@@ -43,6 +46,16 @@ public final class ManagedLocks {
     @ManagedOperation(description = "Frees the lock of this name (first argument) if it still has this grant (second)")
     public String free(String name, String grant) {
         return withJdkFailure(() -> actions.free(name, grant));
+    }
+
+    @ManagedAttribute(description = "The scheduled jobs, with latest finished tick, outcome, runner and next due time")
+    public List<Map<String, Object>> getJobs() {
+        return JobActions.asMaps(jobs);
+    }
+
+    @ManagedOperation(description = "Runs the latest tick of the job of this name again, on one member")
+    public String runAgain(String name) {
+        return withJdkFailure(() -> new JobActions(jobs, ActionLog.JMX).runAgain(name));
     }
 
     @SuppressWarnings("UnusedException") // a remote client could not load the class of the cause

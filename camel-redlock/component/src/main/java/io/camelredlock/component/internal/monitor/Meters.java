@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.engine.Counters;
+import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
@@ -43,6 +44,9 @@ public class Meters implements Metrics {
 
     /** Registers a counter of ticks, duplicates, unwritten marks or moves. */
     void watch(Counters.Event event, String name, LongSupplier count) {}
+
+    /** Registers the gauges of a scheduled job. */
+    void watchJob(String name, Jobs jobs) {}
 
     /** Removes all meters from the registry. */
     void close() {}

@@ -2,11 +2,14 @@
 package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.engine.Counters;
+import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
+import io.camelredlock.core.recipes.JobStatus;
+import io.camelredlock.core.recipes.ScheduledJob;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -15,10 +18,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,7 +53,9 @@ final class MicrometerMeters extends Meters {
     private static final String WAITS = "Time that new holders waited for a previous holder to expire";
     private static final String REMAINING = "Time that every new holder has to wait now";
     private static final String PENDING = "Callers that gave up, because a takeover wait exceeded their timeout";
-    private static final String TICKS = "Ticks that this member ran, that failed here, or that it dropped";
+    private static final String TICKS = "Ticks that this member ran, that failed here, or that no member ran";
+    private static final String FINISHED = "The latest finished tick of the job, in seconds since 1970";
+    private static final String DUE = "When the next tick of the job should begin, in seconds since 1970";
     private static final String MOVES = "How often this member gave up the namespace to even out the load";
 
     private final MeterRegistry registry;
@@ -180,6 +187,19 @@ final class MicrometerMeters extends Meters {
             case MARK_UNWRITTEN -> counter("once.unwritten", "Finished work whose mark was not written", named, count);
             case MOVE -> counter("balance.moves", MOVES, tags.and("namespace", name), count);
         }
+    }
+
+    /** The gauges look the job up, because a route that is loaded again replaces it. */
+    @Override
+    void watchJob(String name, Jobs jobs) {
+        Tags named = tags.and("name", name);
+        Supplier<Optional<JobStatus>> job = () -> jobs.find(name).map(ScheduledJob::status);
+        gauge("tick.finished.seconds", FINISHED, named, () -> seconds(job.get().flatMap(JobStatus::finished)));
+        gauge("tick.due.seconds", DUE, named, () -> seconds(job.get().flatMap(JobStatus::due)));
+    }
+
+    private static double seconds(Optional<Instant> time) {
+        return time.map(known -> known.toEpochMilli() / 1e3).orElse(Double.NaN);
     }
 
     @Override

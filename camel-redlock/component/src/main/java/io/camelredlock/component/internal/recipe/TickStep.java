@@ -5,6 +5,7 @@ import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.EndpointStep;
 import io.camelredlock.component.internal.lock.LockCall;
@@ -14,13 +15,21 @@ import io.camelredlock.component.internal.lock.LockRules;
 import io.camelredlock.component.internal.lock.LockSettings;
 import io.camelredlock.component.internal.lock.ResultHeaders;
 import io.camelredlock.component.internal.lock.StepResult;
-import io.camelredlock.core.Lease;
+import io.camelredlock.component.internal.lock.WorkEnd;
+import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.core.recipes.JobRun;
+import io.camelredlock.core.recipes.JobStatus;
+import io.camelredlock.core.recipes.ScheduledJob;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
@@ -28,31 +37,69 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Route;
 import org.apache.camel.StatefulService;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The step {@code oncePerTick}: the exchange continues on the member that runs the tick, and ends on the others. */
+/**
+ * The step {@code oncePerTick}, which adapts {@link ScheduledJob}: the exchange continues on the member that runs the
+ * tick, and ends on the others.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a run logs what it cannot write
 public final class TickStep implements EndpointStep {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TickStep.class);
     private static final Duration STOP_CHECK = Duration.ofMillis(500);
 
     private final LockSettings settings;
     private final @Nullable Long period;
+    private final long catchUp;
     private final ComponentLocks locks;
-    private final WaitingTicks ticks;
+    private final TickJobs jobs;
+    private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
+    private volatile String name = "";
+    private volatile long reportedSlot = -1;
 
-    public TickStep(LockSettings settings, @Nullable Long period, ComponentLocks locks, WaitingTicks ticks) {
+    public TickStep(LockSettings settings, @Nullable Long period, long catchUp, ComponentLocks locks, TickJobs jobs) {
         this.settings = settings;
         this.period = period;
+        this.catchUp = catchUp;
         this.locks = locks;
-        this.ticks = ticks;
+        this.jobs = jobs;
+    }
+
+    LockSettings settings() {
+        return settings;
+    }
+
+    String name() {
+        return name;
+    }
+
+    @Nullable
+    Long period() {
+        return period;
+    }
+
+    long catchUp() {
+        return catchUp;
+    }
+
+    ComponentLocks locks() {
+        return locks;
     }
 
     @Override
-    public void start(CamelContext context, String resource) throws Exception {
-        if (period == null) {
-            context.addStartupListener((started, already) -> TickSources.warn(started, settings));
-        }
+    public void start(CamelContext context, String resource) {
+        name = resource;
         QuartzThreads.addTo(context);
-        Tick.prepareCounters(locks.engine(), resource);
+        locks.engine().counters().jobs().prepare(resource);
+        jobs.add(this, context);
+    }
+
+    /** The engine may close before the exchanges of a forced stop have ended, so their reports cannot wait for that. */
+    public void stop(CamelContext context) {
+        running.forEach(run -> run.announceStop().toCompletableFuture().join());
+        jobs.remove(this, context);
     }
 
     @Override
@@ -67,85 +114,141 @@ public final class TickStep implements EndpointStep {
     }
 
     private StepResult.Pending await(LockCall call, Exchange exchange, Executor threads) {
-        CamelEngine engine = locks.engine();
-        String name = call.resources().get(0);
-        Tick.prepareCounters(engine, name);
-        long fired = exchange.getClock().getCreated();
-        long time = TickTime.of(exchange.getMessage(), name, period, fired);
-        Tick tick = new Tick(engine, call.request(engine.redlock(), settings), time, fired, period);
-        BooleanSupplier stopping = stopping(exchange);
+        String resource = call.resources().get(0);
+        TickJobs.Job job = jobs.job(resource, period, exchange.getContext());
+        Route from =
+                exchange.getFromRouteId() == null ? null : exchange.getContext().getRoute(exchange.getFromRouteId());
+        boolean isScheduled = from != null && from.equals(job.route());
+        TickSource source = isScheduled ? job.source() : TickSource.of(from).orElse(null);
+        long time = job.times().of(exchange, resource, period, source);
+        countIfSlotIsShared(exchange, resource, source, time);
+        CompletableFuture<Optional<JobRun>> turn = job.recipe()
+                .begin(Instant.ofEpochMilli(time), call.request(job.engine().redlock(), settings), isScheduled);
+        BooleanSupplier stopping = stopping(exchange, from);
         QuartzThreads.release(exchange);
-        ticks.offer(tick);
-        dropAtStop(tick, engine, stopping);
-        CompletableFuture<Optional<Lease>> turn = tick.turn();
+        atStop(job.engine(), stopping, turn::isDone, () -> turn.complete(Optional.empty()));
         return new StepResult.Pending(
                 turn.handleAsync(
-                        (lease, failure) ->
-                                resumed -> resume(resumed, tick, failure == null ? lease : Optional.empty(), failure),
+                        (run, failure) -> resumed -> {
+                            resumed.getMessage().setHeader(RedlockConstants.TICK, time);
+                            if (failure == null && run.isPresent()) {
+                                hold(resumed, job, run.get(), stopping);
+                            } else {
+                                end(resumed, job.recipe().status(), failure);
+                            }
+                        },
                         threads),
                 () -> {
-                    ticks.withdraw(tick, "its thread was interrupted");
-                    LockOperations.giveUp(turn);
+                    turn.complete(Optional.empty());
+                    turn.thenAccept(late -> late.ifPresent(
+                            run -> run.cutOff("its thread was interrupted").thenRun(run.lease()::releaseAsync)));
                 });
     }
 
-    private void resume(Exchange exchange, Tick tick, Optional<Lease> lease, @Nullable Throwable failure)
-            throws Exception {
-        List<String> name = List.of(tick.name());
-        exchange.getMessage().setHeader(RedlockConstants.TICK, tick.time());
-        if (lease.isPresent()) {
-            LockPurpose.Ending ending = (done, cutShort) -> complete(tick, done, cutShort);
-            locks.hold(exchange, lease.get(), new LockPurpose(LockPurpose.Kind.TICK, name, ending), settings);
+    /** At most one of two firings in a slot runs, so the second always means a lost one. */
+    private void countIfSlotIsShared(Exchange exchange, String resource, @Nullable TickSource source, long slot) {
+        if (period == null
+                || source == null
+                || source.interval() > 0
+                || exchange.getProperty(TickSource.REPEAT) != null) {
             return;
         }
-        ResultHeaders.notAcquired(exchange, name);
-        if (failure == null || (failure instanceof LockNotAcquiredException && !settings.isFailIfNotAcquired())) {
+        Instant firing = source.schedule()
+                .scheduledTime(Instant.ofEpochMilli(exchange.getClock().getCreated()));
+        if (source.schedule()
+                .latest(firing.minusMillis(1))
+                .filter(before -> before.toEpochMilli() >= slot)
+                .isPresent()) {
+            locks.engine().counters().count(Counters.Event.TICK_DROPPED, resource);
+            if (reportedSlot != slot) {
+                reportedSlot = slot;
+                LOG.warn(
+                        "Dropped the firing at {} of {}: it falls into the same period as the one before. Remove the"
+                                + " option period: a cron schedule needs none",
+                        firing,
+                        SafeText.quoted(resource));
+            }
+        }
+    }
+
+    private void hold(Exchange exchange, TickJobs.Job job, JobRun run, BooleanSupplier stopping) {
+        running.add(run);
+        // A platform may kill the process before Camel's shutdown timeout has passed.
+        atStop(
+                job.engine(),
+                stopping,
+                () -> !running.contains(run) || !run.lease().isValid(),
+                run::announceStop);
+        LockPurpose.Ending ending = (done, cutShort) -> {
+            complete(run, done, cutShort, stopping.getAsBoolean())
+                    .toCompletableFuture()
+                    .join();
+            running.remove(run);
+        };
+        List<String> names = List.of(job.recipe().status().name());
+        locks.hold(exchange, run.lease(), new LockPurpose(LockPurpose.Kind.TICK, names, ending), settings);
+    }
+
+    private void end(Exchange exchange, JobStatus job, @Nullable Throwable failure) throws Exception {
+        ResultHeaders.notAcquired(exchange, List.of(job.name()));
+        boolean isTaken = failure instanceof TimeoutException;
+        if (failure == null || (isTaken && !settings.isFailIfNotAcquired())) {
             exchange.setRouteStop(true);
+        } else if (isTaken) {
+            throw new LockNotAcquiredException(List.of(job.name()), Optional.empty(), job.runner());
         } else {
             throw failure instanceof Exception known ? known : new IllegalStateException(failure);
         }
     }
 
-    private static void complete(Tick tick, Exchange exchange, boolean cutShort) {
+    /** A forced stop ends loops and splits early, and not each of them leaves an exception behind. */
+    private static CompletionStage<Void> complete(JobRun run, Exchange exchange, boolean cutShort, boolean isStopping) {
+        boolean hasFailed = WorkEnd.hasFailed(exchange);
+        if (isStopping
+                && (hasFailed || exchange.getContext().getShutdownStrategy().isForceShutdown())) {
+            return run.cutOff("Camel stopped its route before the work had ended");
+        }
+        if (cutShort) {
+            return run.cutOff("this member lost the lock");
+        }
+        if (!hasFailed) {
+            return run.succeed();
+        }
         Throwable failure = exchange.getException() != null
                 ? exchange.getException()
                 : exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class);
-        if (cutShort) {
-            tick.abort("this member lost the lock");
-        } else if (!LockPurpose.hasFailed(exchange)) {
-            tick.finish();
-        } else if (isShutdown(failure) && stopping(exchange).getAsBoolean()) {
-            tick.abort("Camel stopped its route before the work had ended");
-        } else {
-            tick.fail(failure == null ? "the route rolled it back" : failure.toString());
-        }
-    }
-
-    private static boolean isShutdown(@Nullable Throwable failure) {
-        return failure instanceof RejectedExecutionException || failure instanceof InterruptedException;
+        return run.fail(failure == null ? "the route rolled it back" : failure.toString());
     }
 
     /**
      * Camel lets a stopping route wait for its exchanges, and a tick may wait for hours. Camel has no event between the
      * stop of the consumer and that wait, so this polls.
      */
-    private void dropAtStop(Tick tick, CamelEngine engine, BooleanSupplier stopping) {
+    private static void atStop(CamelEngine engine, BooleanSupplier stopping, BooleanSupplier over, Runnable action) {
         engine.schedule(STOP_CHECK, () -> {
-            if (stopping.getAsBoolean()) {
-                ticks.withdraw(tick, "its route is stopping");
+            if (over.getAsBoolean()) {
+                return;
             }
-            if (!tick.turn().isDone()) {
-                dropAtStop(tick, engine, stopping);
+            if (stopping.getAsBoolean()) {
+                action.run();
+            } else {
+                atStop(engine, stopping, over, action);
             }
         });
     }
 
-    private static BooleanSupplier stopping(Exchange exchange) {
+    private static BooleanSupplier stopping(Exchange exchange, @Nullable Route from) {
         CamelContext context = exchange.getContext();
-        Route route = exchange.getFromRouteId() == null ? null : context.getRoute(exchange.getFromRouteId());
-        Object consumer = route == null ? null : route.getConsumer();
-        return () -> context.isStopping()
-                || context.isStopped()
-                || (consumer instanceof StatefulService service && !service.isStarted() && !service.isStarting());
+        Route own = exchange.getUnitOfWork() == null
+                ? null
+                : exchange.getUnitOfWork().getRoute();
+        return () -> context.isStopping() || context.isStopped() || isStopping(from) || isStopping(own);
+    }
+
+    private static boolean isStopping(@Nullable Route route) {
+        return route != null
+                && route.getConsumer() instanceof StatefulService consumer
+                && !consumer.isStarted()
+                && !consumer.isStarting();
     }
 }

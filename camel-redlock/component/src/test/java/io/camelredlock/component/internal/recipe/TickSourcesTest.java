@@ -22,12 +22,13 @@ final class TickSourcesTest {
                     .getConfiguration()
                     .setNodes(DeadNodes.dead(0));
             RouteBuilder.addRoutes(context, r -> {
-                r.from("timer:a?delay=1h").routeId("timer").to(STEP);
-                r.from("scheduler:b?initialDelay=3600000")
+                r.from("timer:a?delay=1h&repeatCount=1").routeId("timer").to(STEP);
+                r.from("scheduler:b?initialDelay=3600000&repeatCount=1")
                         .routeId("nested")
                         .filter(r.constant(true))
                         .to(STEP);
-                r.from("timer:c?delay=1h").routeId("period").to(STEP + "&period=1h");
+                r.from("timer:e?delay=1h").routeId("interval").to(STEP);
+                r.from("timer:c?delay=1h&repeatCount=1").routeId("period").to(STEP + "&period=1h");
                 r.from("quartz:d?cron=0+0+0+1+1+?").routeId("quartz").to(STEP);
             });
             context.start();

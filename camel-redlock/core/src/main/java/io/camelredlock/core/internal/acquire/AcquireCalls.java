@@ -10,7 +10,6 @@ import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.lease.LeaseSignal;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -46,7 +45,7 @@ public record AcquireCalls(LockRegistry registry, UserCallbacks callbacks, Durat
             AbortSignal signal = new LeaseSignal(lease);
             T result = work.run(lease, signal);
             signal.throwIfAborted();
-            return Optional.of(Objects.requireNonNull(result, "the work was done and returned null: return a value"));
+            return Optional.ofNullable(result);
         }
     }
 

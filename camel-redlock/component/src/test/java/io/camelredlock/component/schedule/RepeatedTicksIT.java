@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.schedule;
+
+import static io.camelredlock.component.internal.engine.Counters.Event.TICK_DROPPED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.component.fixture.LockContext;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.Resource;
+import io.camelredlock.testkit.RedisNodesExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.model.RouteDefinition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ticks that no scheduler fires again: those that were cut off, missed or asked for. */
+@Tag("camel-contract")
+@Tag("slow")
+final class RepeatedTicksIT extends TwoTickingContexts {
+
+    @RegisterExtension
+    static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
+
+    private final ZonedDateTime due = Instant.now()
+            .minus(2, ChronoUnit.HOURS)
+            .truncatedTo(ChronoUnit.SECONDS)
+            .atZone(ZoneOffset.UTC);
+    private final String tick = String.valueOf(due.toInstant().toEpochMilli());
+    private final String nightly = "quartz:report?trigger.timeZone=UTC&cron=" + due.getSecond() + "+" + due.getMinute()
+            + "+" + due.getHour() + "+*+*+?";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"loop", "split", "stopOnException", "subRoute"})
+    void aMemberThatStartsLaterRepeatsTheTickOfAForcedStop(String shape) throws Exception {
+        first.context.getShutdownStrategy().setTimeout(1);
+        first.start(job(shape, exchange -> {
+            work.write("first works");
+            soon().pollDelay(Duration.ofMillis(50)).until(() -> true);
+        }));
+        soon().until(() -> overview(first).contains(name));
+        admin(first).runAgain(name);
+        soon().until(() -> work.has("first works"));
+
+        first.context.stop();
+        second.start(job(shape, exchange -> {}));
+
+        soon().until(() -> work.has(tick + " report ends"));
+        assertThat(work.count(tick + " report ends")).isOne();
+        soon().until(() -> overview(second).contains("finished=" + due.toInstant() + ", outcome=succeeded"));
+    }
+
+    private RouteBuilder job(String shape, Processor row) {
+        List<Integer> rows = IntStream.range(0, 2_000).boxed().toList();
+        return TestRoutes.of(r -> {
+            r.errorHandler(r.defaultErrorHandler().logExhausted(false));
+            r.from("direct:row").process(row);
+            RouteDefinition route = r.from(nightly).to(step).setBody(r.constant(rows));
+            switch (shape) {
+                case "loop" -> route.loop(rows.size()).process(row).end();
+                case "split" -> route.split(r.body()).process(row).end();
+                case "stopOnException" ->
+                    route.split(r.body()).stopOnException().process(row).end();
+                default -> route.loop(rows.size()).to("direct:row").end();
+            }
+            route.process(exchange ->
+                    work.write(tickOf(exchange) + " " + exchange.getMessage().getHeader("triggerName") + " ends"));
+        });
+    }
+
+    @Test
+    void catchUpRunsTheMissedTickOnceAndCountsTheNightsBefore() throws Exception {
+        LockContext.awaitAllNodes(
+                first.start(TestRoutes.of(r -> {})).component().redlock());
+        first.component()
+                .redlock()
+                .marks("oncePerTick", Duration.ofDays(8))
+                .write(name, due.minusDays(3).toInstant().toEpochMilli());
+        RouteBuilder.addRoutes(
+                first.context, r -> r.from(nightly).to(step + "&catchUp=6h").process(shortWork()));
+        second.start(TestRoutes.of(r -> r.from(nightly).to(step + "&catchUp=6h").process(shortWork())));
+
+        soon().until(() ->
+                overview(first).contains("succeeded") && overview(second).contains("succeeded"));
+
+        assertThat(work.entries()).containsExactly(tick);
+        assertThat(count(first, TICK_DROPPED) + count(second, TICK_DROPPED)).isEqualTo(2);
+    }
+
+    @Test
+    void anOperatorRunsAFinishedTickAgainButNotWhileItRuns() throws Exception {
+        first.start(TestRoutes.of(r -> {
+            r.from(nightly).to("direct:job");
+            r.from("direct:job").to(step).process(longWork());
+        }));
+        soon().until(() -> overview(first).contains(name));
+        admin(first).runAgain(name);
+        soon().until(() -> work.has(tick + " begins"));
+        soon().until(() -> overview(first)
+                .contains("outcome=running, runner="
+                        + first.component().redlock().options().memberId()));
+        assertThatThrownBy(() -> admin(first).runAgain(name)).hasMessageContaining("runs the job now");
+        assertThatThrownBy(() -> admin(first).runAgain("other")).hasMessageContaining("has no job");
+        workMayEnd.countDown();
+        first.awaitFree(name);
+
+        assertThat(admin(first).runAgain(name)).contains(due.toInstant().toString());
+
+        assertThat(first.component()
+                        .redlock()
+                        .marks("oncePerTick", Duration.ofDays(8))
+                        .read(name))
+                .hasValue(Long.parseLong(tick));
+        soon().until(() -> work.count(tick + " ends") == 2);
+    }
+
+    @Test
+    void aTickWithoutASchedulersRouteIsReportedAsLost() throws Exception {
+        first.start(TestRoutes.of(
+                r -> r.from("direct:tick").to(step).process(longWork()).process(shortWork())));
+        CompletableFuture<Exchange> worker = fire(first, Long.parseLong(tick));
+        soon().until(() -> work.has(tick + " begins"));
+
+        first.component().redlock().forceRelease(Resource.lock(name));
+        soon().until(() -> first.component().redlock().leases() == 0);
+        workMayEnd.countDown();
+        ended(worker);
+
+        soon().until(() -> count(first, TICK_DROPPED) == 1);
+        assertThat(overview(first)).contains("outcome=lost");
+    }
+
+    @Test
+    void anIntervalNeedsNoPeriod() throws Exception {
+        List<String> sources =
+                List.of("quartz:q?trigger.repeatInterval=700", "timer:t?period=700", "scheduler:s?delay=700");
+        startBoth(r -> sources.forEach(source -> r.from(source)
+                .to("redlock:" + name + source.charAt(0) + "?operation=oncePerTick")
+                .process(exchange -> work.write(source.charAt(0) + tickOf(exchange)))));
+
+        soon().until(() -> sources.stream()
+                .allMatch(source -> work.entries().stream()
+                                .filter(entry -> entry.charAt(0) == source.charAt(0))
+                                .count()
+                        >= 3));
+
+        assertThat(work.entries())
+                .doesNotHaveDuplicates()
+                .allMatch(entry -> Long.parseLong(entry.substring(1)) % 700 == 0);
+    }
+
+    @Test
+    void aFiringThatAPeriodSwallowsCountsAsDropped() throws Exception {
+        first.start(TestRoutes.of(r -> r.from("quartz:often?cron=*+*+*+*+*+?")
+                .to(step + "&period=36500d")
+                .process(shortWork())));
+
+        soon().until(() -> count(first, TICK_DROPPED) >= 2 && !work.entries().isEmpty());
+
+        assertThat(work.entries()).hasSize(1);
+    }
+
+    private static RedlockAdmin admin(LockContext member) {
+        return new RedlockAdmin(member.context, null, "a test");
+    }
+
+    private static String overview(LockContext member) {
+        return admin(member).overview().toString();
+    }
+}

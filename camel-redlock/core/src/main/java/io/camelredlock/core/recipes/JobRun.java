@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.recipes.JobState.Phase;
+import io.camelredlock.core.recipes.JobStatus.Event;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The right to run one tick. Call {@link #succeed}, {@link #fail} or {@link #cutOff}, wait for the stage, and then
+ * release the lease. The stages never fail, but log what went wrong. Thread-safe.
+ */
+public final class JobRun {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JobRun.class);
+
+    /** A member often loses its lease because it cannot reach Redis, so its report has to outlast the outage. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofHours(1);
+
+    private final JobMarks marks;
+    private final JobLedger ledger;
+    private final JobState state;
+    private final Lease lease;
+    private final Duration ttl;
+
+    JobRun(JobMarks marks, JobLedger ledger, JobState state, Lease lease, Duration ttl) {
+        this.marks = marks;
+        this.ledger = ledger;
+        this.state = state;
+        this.lease = lease;
+        this.ttl = ttl;
+    }
+
+    /** Returns the tick, which a repeat keeps. */
+    public Instant tick() {
+        return Instant.ofEpochMilli(state.tick());
+    }
+
+    /** Returns the lease on the job's lock, which the engine extends. */
+    public Lease lease() {
+        return lease;
+    }
+
+    /** Marks the tick as finished, even if the lease was lost. */
+    public CompletionStage<Void> succeed() {
+        return finish(Phase.SUCCEEDED, Event.RAN);
+    }
+
+    /** Marks the tick as finished although its work failed, so that no member repeats it. */
+    public CompletionStage<Void> fail(String reason) {
+        LOG.warn(
+                "The {} failed, and no member will run it again: {}",
+                ledger.describe(state.tick()),
+                reason.replaceAll("\\p{Cntrl}", " "));
+        return finish(Phase.FAILED, Event.FAILED);
+    }
+
+    /** Leaves the tick unfinished after a stop or a lost lease, so that a member repeats it. */
+    public CompletionStage<Void> cutOff(String reason) {
+        LOG.warn("The {} was cut off and stays unfinished, because {}", ledger.describe(state.tick()), reason);
+        ledger.count(Event.FAILED);
+        ledger.runsOn(null);
+        return announceStop();
+    }
+
+    /** Tells the other members that this run is no crash of the job, even if the process is killed before it ends. */
+    public CompletionStage<Void> announceStop() {
+        return marks.writeCutOff(state, Duration.ZERO).exceptionally(unwritten -> {
+            marks.writeCutOff(state, REPORT_TIMEOUT);
+            return null;
+        });
+    }
+
+    private CompletionStage<Void> finish(Phase phase, Event event) {
+        return marks.writeFinished(state.tick(), ttl)
+                .thenCompose(marked -> marks.write(state.in(phase), ttl).exceptionally(onlyTheOutcome -> null))
+                .handle((written, failure) -> {
+                    if (failure != null) {
+                        LOG.error(
+                                "Cannot mark {} as finished, so another member may run it again: {}",
+                                ledger.describe(state.tick()),
+                                WaitingTick.cause(failure).getMessage());
+                        ledger.count(Event.UNWRITTEN);
+                        announceStop();
+                    }
+                    ledger.runsOn(null);
+                    ledger.learn(state.in(phase));
+                    ledger.count(event);
+                    return null;
+                });
+    }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import io.camelredlock.core.Holder;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockClosedException;
+import io.camelredlock.core.recipes.JobState.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks once per ttl for a tick that no scheduler will fire again: one that was cut off, asked for or missed. It only
+ * proposes the tick, and the read under the lock decides. So a wrong proposal can never run a tick twice.
+ */
+final class JobWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JobWatch.class);
+
+    private final Redlock redlock;
+    private final JobMarks marks;
+    private final Schedule schedule;
+    private final JobLedger ledger;
+    private final WaitingTick waiting;
+    private final Duration catchUp;
+    private final @Nullable Predicate<Instant> fire;
+
+    private volatile boolean stopped;
+    private volatile @Nullable JobState proposed;
+    private volatile @Nullable JobState idle;
+    private volatile long warned = -1;
+
+    JobWatch(
+            JobMarks marks,
+            JobLedger ledger,
+            WaitingTick waiting,
+            Duration catchUp,
+            @Nullable Predicate<Instant> fire) {
+        this.redlock = marks.redlock();
+        this.marks = marks;
+        this.schedule = marks.schedule();
+        this.ledger = ledger;
+        this.waiting = waiting;
+        this.catchUp = catchUp;
+        this.fire = fire;
+    }
+
+    void run() {
+        if (stopped) {
+            return;
+        }
+        Duration ttl = redlock.options().ttl();
+        check(ttl).whenComplete((checked, failure) -> {
+            if (failure != null) {
+                LOG.debug("Cannot check the job {}", marks.name(), failure);
+            }
+            if (failure == null || !(WaitingTick.cause(failure) instanceof RedlockClosedException)) {
+                redlock.scheduler().schedule(this::run, ttl.toNanos());
+            }
+        });
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    /** A proposal that never arrives, because the application filters it out, is not made again. */
+    void arrived() {
+        proposed = null;
+    }
+
+    /** Reads the holder first: if the lock was free and the tick is still open afterwards, its run did not just end. */
+    CompletionStage<Void> check(Duration timeout) {
+        return redlock.inspectAsync(marks.name())
+                .exceptionallyCompose(notConnected ->
+                        marks.read(timeout).thenCompose(connected -> redlock.inspectAsync(marks.name())))
+                .thenCompose(holder -> marks.read(timeout).thenCompose(state -> act(state, holder)));
+    }
+
+    private CompletionStage<Void> act(JobState state, Optional<Holder> holder) {
+        ledger.learn(state);
+        ledger.runsOn(holder.map(Holder::memberId).orElse(null));
+        long now = redlock.ticker().wallMillis();
+        boolean isIdle = holder.isEmpty() && !waiting.isWaiting() && !stopped;
+        boolean wasIdle = state.equals(idle);
+        idle = isIdle ? state : null;
+        if (state.latest() < 0) {
+            return recordFirstStart(now);
+        }
+        warnIfOverdue(state, now, holder);
+        long next = schedule.after(state.latest());
+        if (isIdle && state.isOpen() && state.tick() <= now && now < next) {
+            return repeat(state, now, wasIdle);
+        }
+        if (isIdle && !catchUp.isZero() && next <= now - schedule.slack()) {
+            long missed = schedule.latest(now - schedule.slack());
+            if (missed >= next && now - missed <= catchUp.toMillis()) {
+                propose(new JobState(state.finished(), schedule.tickOf(missed), 0, 0, Phase.SEEN));
+            }
+        }
+        return CompletableFuture.completedStage(null);
+    }
+
+    /** Without this record, a member could not tell the job's first start from a first tick that all have missed. */
+    private CompletionStage<Void> recordFirstStart(long now) {
+        long latest = schedule.latest(now);
+        return latest < 0
+                ? CompletableFuture.completedStage(null)
+                : write(new JobState(-1, schedule.tickOf(latest), 0, 0, Phase.SEEN));
+    }
+
+    private CompletionStage<Void> repeat(JobState state, long now, boolean wasIdle) {
+        // A member of release 0.3.0 may have finished the tick, with a mark that has expired since.
+        boolean mayBeFinished = state.finished() < 0 && now - state.tick() > JobMarks.RETENTION.toMillis();
+        if (fire != null && state.phase() == Phase.BEGUN && (!mayBeFinished || state.request() > 0)) {
+            propose(state);
+        } else if (wasIdle && state.phase() == Phase.BEGUN_BY_HAND) {
+            // A member that still waited for the tick would have taken it since the previous check.
+            return write(state.in(Phase.LOST))
+                    .thenRun(() -> ledger.dropped(
+                            state.tick(),
+                            "it is lost. Its run was cut off, and it did not come from a scheduler's route that a"
+                                    + " repeat could enter. Start it again by hand"));
+        }
+        return CompletableFuture.completedStage(null);
+    }
+
+    private CompletionStage<Void> write(JobState state) {
+        return marks.write(state, Duration.ZERO).thenRun(() -> ledger.learn(state));
+    }
+
+    private void propose(JobState state) {
+        if (fire != null && !state.equals(proposed)) {
+            proposed = state;
+            if (fire.test(Instant.ofEpochMilli(state.tick()))) {
+                LOG.info("This member fires {}, which no member has finished", ledger.describe(state.tick()));
+            } else {
+                proposed = null;
+            }
+        }
+    }
+
+    private void warnIfOverdue(JobState state, long now, Optional<Holder> holder) {
+        long due = ledger.status().due().map(Instant::toEpochMilli).orElse(Schedule.NEVER);
+        if (due != warned && due < now - Duration.ofMinutes(1).toMillis()) {
+            warned = due;
+            LOG.warn(
+                    "The {} is overdue: {}",
+                    ledger.describe(schedule.tickOf(schedule.after(state.latest()))),
+                    holder.map(held -> "member " + held.memberId() + " still has the lock. Its run may hang")
+                            .orElse("no member has begun it"));
+        }
+    }
+}

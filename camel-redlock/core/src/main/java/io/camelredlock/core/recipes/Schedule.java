@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says when the scheduler of a {@link ScheduledJob} fires, and names the tick of each firing. It parses no cron
+ * expression, but asks the scheduler's own. Immutable and thread-safe.
+ */
+public final class Schedule {
+
+    /** For a job whose firings nobody can foresee. It catches nothing up and is never overdue. */
+    public static final Schedule UNKNOWN = of(after -> null);
+
+    static final long NEVER = Long.MAX_VALUE;
+
+    private static final long LONGEST_GAP = Duration.ofDays(3_000).toMillis();
+    private static final long EARLIEST = Duration.ofMinutes(1).toMillis();
+
+    private final Function<Instant, @Nullable Instant> firings;
+    private final long period;
+    private final long slack;
+    private final boolean hasGaps;
+
+    private Schedule(Function<Instant, @Nullable Instant> firings, long period, long slack, boolean hasGaps) {
+        this.firings = firings;
+        this.period = period;
+        this.slack = slack;
+        this.hasGaps = hasGaps;
+    }
+
+    /**
+     * Creates a schedule whose ticks are its fire times.
+     *
+     * @param next returns the first fire time after the given time, or null if there is none
+     */
+    public static Schedule of(Function<Instant, @Nullable Instant> next) {
+        return new Schedule(next, 1, 0, false);
+    }
+
+    /** Creates a schedule with one tick per interval, aligned to UTC. A member may fire at any time in the interval. */
+    public static Schedule every(Duration interval) {
+        long millis = positive("interval", interval);
+        return new Schedule(
+                after -> Instant.ofEpochMilli((after.toEpochMilli() / millis + 1) * millis), millis, millis, false);
+    }
+
+    /** Returns a copy whose ticks are the starts of the slots in which it fires. The slots are aligned to UTC. */
+    public Schedule inSlotsOf(Duration length) {
+        return new Schedule(firings, positive("period", length), slack, hasGaps);
+    }
+
+    /** Returns a copy for an application that leaves out some firings, as on holidays. Nobody then misses those. */
+    public Schedule withGaps() {
+        return new Schedule(firings, period, slack, true);
+    }
+
+    private static long positive(String option, Duration value) {
+        if (value.toMillis() < 1) {
+            throw new IllegalArgumentException(option + " must be at least 1 ms, but is " + value.toMillis() + " ms");
+        }
+        return value.toMillis();
+    }
+
+    /** Returns the latest fire time that is not after the given time. */
+    public Optional<Instant> latest(Instant time) {
+        long latest = latest(time.toEpochMilli());
+        return latest < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(latest));
+    }
+
+    /**
+     * Returns the time for which a scheduler has fired now. It may be late by any time, or early by a tenth of the
+     * interval and at most a minute, because schedulers do not wait by the wall clock.
+     */
+    public Instant scheduledTime(Instant fired) {
+        long now = fired.toEpochMilli();
+        long latest = latest(now);
+        long next = next(latest < 0 ? now : latest);
+        boolean isEarly = next - now <= Math.min(EARLIEST, (next - latest) / 10);
+        return Instant.ofEpochMilli(isEarly ? next : latest < 0 ? now : latest);
+    }
+
+    /** Returns a fire time in the coming year that falls into the same slot as the one before it. */
+    public Optional<Instant> sharedSlot(Instant from) {
+        long until = from.plus(Duration.ofDays(400)).toEpochMilli();
+        long firing = next(from.toEpochMilli());
+        for (int count = 0; firing < until && count < 2_000; count++) {
+            long next = next(firing);
+            if (next != NEVER && tickOf(next) == tickOf(firing)) {
+                return Optional.of(Instant.ofEpochMilli(next));
+            }
+            firing = next;
+        }
+        return Optional.empty();
+    }
+
+    /** A scheduler only names the next firing, so this looks back ever further, and then halves the distance. */
+    long latest(long time) {
+        long found = NEVER;
+        for (long back = 1_000; found > time; back *= 2) {
+            if (back > 2 * LONGEST_GAP) {
+                return -1;
+            }
+            found = next(time - back);
+        }
+        for (long end = time; next(found) <= time; ) {
+            long middle = found + Math.max(0, end - found) / 2;
+            long later = next(middle);
+            end = later > time ? middle : end;
+            found = later > time ? next(found) : later;
+        }
+        return found;
+    }
+
+    long next(long after) {
+        Instant next = firings.apply(Instant.ofEpochMilli(after));
+        return next == null || next.toEpochMilli() <= after ? NEVER : next.toEpochMilli();
+    }
+
+    long tickOf(long firing) {
+        return firing / period * period;
+    }
+
+    /** The first firing that belongs to a later tick. */
+    long after(long tick) {
+        return next(tickOf(tick) + period - 1);
+    }
+
+    /** How long after a fire time a healthy member may fire. */
+    long slack() {
+        return slack;
+    }
+
+    boolean hasGaps() {
+        return hasGaps;
+    }
+
+    /** How long a mark that is written now must last. A read renews it at half of this, which still covers two intervals. */
+    Duration retention(long now) {
+        long end = now;
+        for (int firing = 0; firing < 3 && after(end) != NEVER; firing++) {
+            end = after(end);
+        }
+        long twoIntervals = end - now;
+        return JobMarks.RETENTION.plusMillis(Math.max(2 * twoIntervals, period));
+    }
+}

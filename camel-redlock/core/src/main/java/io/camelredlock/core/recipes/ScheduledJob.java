@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.recipes.JobState.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs each tick of a schedule on one member, and repeats a run that was cut off. Thread-safe.
+ *
+ * <p>Every member fires each tick and waits for the lock that has the job's name. Under the lock it reads the mark of the
+ * latest finished tick. If its own tick is later, it records on the nodes that the tick has begun, works, and marks the
+ * tick as finished. So a waiting member takes over from one that dies.
+ *
+ * <p>A member that starts later has no tick to wait with. It watches the marks instead, and fires a tick that has begun
+ * but whose lock is free, until the next one is due. A member reports when it stops or loses its lease. After three runs
+ * without such a report the tick counts as failed, because the job may be what kills the members.
+ *
+ * <p>{@link #start} does all of this. An adapter for a scheduler calls {@link #watch} once, and {@link #run} or {@link
+ * #begin} at each firing.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a tick logs how it ends
+public final class ScheduledJob implements AutoCloseable {
+
+    /** The work of a job. It must be safe to repeat from its start. */
+    @FunctionalInterface
+    public interface Task {
+
+        /** Does the work for {@link JobRun#tick}. The job ends the run and releases its lease. */
+        void run(JobRun run) throws Exception;
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
+
+    private final Redlock redlock;
+    private final String name;
+    private final Schedule schedule;
+    private final JobMarks marks;
+    private final JobLedger ledger;
+    private final WaitingTick waiting;
+    private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
+    private final Set<Future<?>> waitingTurns = ConcurrentHashMap.newKeySet();
+    private volatile Duration catchUp = Duration.ZERO;
+    private volatile @Nullable JobWatch watch;
+    private volatile CompletionStage<?> ending = CompletableFuture.completedStage(null);
+    private volatile boolean isFiring;
+    private volatile boolean closed;
+
+    /**
+     * Creates the job on this member. It sends nothing yet.
+     *
+     * @param name the name of the job and of its lock, the same on all members
+     */
+    public ScheduledJob(Redlock redlock, String name, Schedule schedule) {
+        redlock.check(redlock.request(name));
+        this.redlock = redlock;
+        this.name = name;
+        this.schedule = schedule;
+        this.marks = new JobMarks(redlock, name, schedule);
+        this.ledger = new JobLedger(name, schedule);
+        this.waiting = new WaitingTick(marks, ledger);
+    }
+
+    /** Runs the latest tick that all members have missed, if it is at most this old. Call it before the job starts. */
+    public ScheduledJob catchUp(Duration age) {
+        if (age.isNegative()) {
+            throw new IllegalArgumentException("catchUp must not be negative, but is " + age.toMillis() + " ms");
+        }
+        catchUp = age;
+        return this;
+    }
+
+    /** Fires the ticks on the engine's timers, and runs the task on the executor until {@link #close}. */
+    public ScheduledJob start(Executor threads, Task task) {
+        watch(tick -> {
+            run(tick, threads, task);
+            return true;
+        });
+        long first = schedule.next(redlock.ticker().wallMillis());
+        fireAt(first, tick -> run(tick, threads, task));
+        return this;
+    }
+
+    /** Wakes at least once a minute, because the timers do not follow the wall clock. */
+    private void fireAt(long due, Consumer<Instant> fire) {
+        if (closed || due == Schedule.NEVER) {
+            return;
+        }
+        long now = redlock.ticker().wallMillis();
+        if (now >= due) {
+            fire.accept(Instant.ofEpochMilli(schedule.tickOf(Math.max(due, schedule.latest(now)))));
+        }
+        long next = now >= due ? schedule.next(now) : due;
+        Duration delay = Duration.ofMillis(Math.min(next - now, 60_000));
+        redlock.scheduler().schedule(() -> fireAt(next, fire), delay.toNanos());
+    }
+
+    /**
+     * Watches the marks until {@link #close}, which costs three reads per ttl.
+     *
+     * @param fire fires a tick that is to be repeated or caught up, and returns false if it cannot do so now. It must
+     *     not block. Null if this member cannot fire ticks, and only reports them
+     */
+    public void watch(@Nullable Predicate<Instant> fire) {
+        if (watch != null) {
+            throw new IllegalStateException("the job " + name + " has been started already");
+        }
+        JobWatch started = new JobWatch(marks, ledger, waiting, catchUp, fire);
+        isFiring = fire != null;
+        watch = started;
+        started.run();
+    }
+
+    /** Returns at once, and runs the task on the executor if the tick falls to this member. */
+    public void run(Instant tick, Executor threads, Task task) {
+        if (!closed) {
+            run(begin(tick, request(), true), threads, task);
+        }
+    }
+
+    private void run(CompletableFuture<Optional<JobRun>> begun, Executor threads, Task task) {
+        waitingTurns.add(begun);
+        begun.whenComplete((turn, failure) -> waitingTurns.remove(begun))
+                .thenAccept(turn -> turn.ifPresent(run -> {
+                    running.add(run);
+                    try {
+                        threads.execute(() -> work(run, task));
+                    } catch (RejectedExecutionException stopped) {
+                        end(run, run.cutOff("its executor has stopped"));
+                    }
+                }));
+    }
+
+    private void work(JobRun run, Task task) {
+        Throwable failure = null;
+        boolean mayStart = !closed && run.lease().isValid();
+        try {
+            if (mayStart) {
+                task.run(run);
+            }
+        } catch (Exception | Error thrown) {
+            failure = thrown;
+        }
+        // Work that returns after the loss of its lease may have stopped early.
+        if (!run.lease().isValid()) {
+            end(run, run.cutOff("this member lost the lock"));
+        } else if (!mayStart || (failure != null && closed) || failure instanceof InterruptedException) {
+            end(run, run.cutOff("this member is stopping"));
+        } else if (failure != null) {
+            LOG.warn("The job {} threw", name, failure);
+            end(run, run.fail(failure.toString()));
+        } else {
+            end(run, run.succeed());
+        }
+    }
+
+    private void end(JobRun run, CompletionStage<Void> written) {
+        running.remove(run);
+        ending = written.thenRun(run.lease()::releaseAsync);
+    }
+
+    /** Returns the request for the job's lock, with no limit on the wait or the hold. */
+    public LeaseRequest request() {
+        return redlock.request(name)
+                .autoExtend(true)
+                .timeout(LeaseRequest.FOREVER)
+                .retryCount(RedlockOptions.UNLIMITED);
+    }
+
+    /**
+     * Waits until the tick is finished, replaced by a newer one, or falls to this member. Cancel the future to stop
+     * waiting. It fails as an acquisition does, and with {@link TimeoutException} if the lock stays taken.
+     *
+     * @param request {@link #request}, perhaps with another ttl or with limits
+     * @param isScheduled false for a start by hand, which no member can fire again
+     * @return the run, which the caller must end, or empty if this member has nothing to do
+     */
+    public CompletableFuture<Optional<JobRun>> begin(Instant tick, LeaseRequest request, boolean isScheduled) {
+        redlock.check(request);
+        if (tick.toEpochMilli() < 0 || !request.resources().equals(request().resources())) {
+            throw new IllegalArgumentException("the job " + name + " takes a tick after 1970 and a request for its own"
+                    + " lock, but got " + tick + " and " + request.resources());
+        }
+        Optional.ofNullable(watch).ifPresent(JobWatch::arrived);
+        return waiting.offer(tick.toEpochMilli(), isScheduled ? Phase.BEGUN : Phase.BEGUN_BY_HAND, request);
+    }
+
+    /** Returns what this member last learnt, which is at most one ttl old while it watches. It asks no node. */
+    public JobStatus status() {
+        return ledger.status();
+    }
+
+    /** Calls the listener for each event on this member. It must not block. */
+    public void addListener(Consumer<JobStatus.Event> listener) {
+        ledger.addListener(listener);
+    }
+
+    /**
+     * Asks the members to run the latest tick again, whether it succeeded, failed or was missed. The mark of the finished
+     * tick stays.
+     *
+     * @return the tick
+     * @throws IllegalStateException if the job runs now, has had no tick, or cannot be fired by this member
+     * @throws QuorumUnreachableException if too few nodes answered
+     */
+    public Instant runAgain() {
+        JobWatch watching = watch;
+        if (watching == null || !isFiring || closed) {
+            throw new IllegalStateException("This member knows no scheduler for the job, so it cannot start a run.");
+        }
+        await(redlock.inspectAsync(name)).ifPresent(holder -> {
+            throw new IllegalStateException("Member " + holder.memberId() + " runs the job now.");
+        });
+        JobState state = await(marks.read(Duration.ZERO));
+        long now = redlock.ticker().wallMillis();
+        long tick = Math.max(state.latest(), schedule.tickOf(schedule.latest(now)));
+        int request = tick == state.tick() ? state.request() + 1 : 1;
+        if (tick <= 0 || tick > now || request > JobState.MAX_REQUESTS) {
+            throw new IllegalStateException("The job has no past tick, or that tick has been run again too often.");
+        }
+        await(marks.write(new JobState(state.finished(), tick, request, 0, Phase.BEGUN), Duration.ZERO));
+        watching.check(Duration.ZERO);
+        return Instant.ofEpochMilli(tick);
+    }
+
+    private static <T> T await(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+    }
+
+    /**
+     * Starts no further run, and reports that a running one may be cut off. It waits for the marks, but not for
+     * the work. Call it before you close the engine, or that run counts as a crash. You may call it again.
+     */
+    @Override
+    public void close() {
+        closed = true;
+        Optional.ofNullable(watch).ifPresent(JobWatch::stop);
+        waitingTurns.forEach(turn -> turn.cancel(false));
+        running.forEach(run -> await(run.announceStop()));
+        await(ending);
+    }
+}

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockClosedException;
+import io.camelredlock.core.recipes.JobState.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one tick of a job that waits on this member. It acquires the lock and then reads the marks, so it learns of the
+ * end of the work and of the death of the worker in the same way. Thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // every outcome ends in the turn of a tick
+final class WaitingTick {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WaitingTick.class);
+    private static final String REPLACED = "a newer tick replaced it while a run had the lock or Redis was not ready";
+    private static final int MAX_DEATHS = 3;
+
+    /** A mark that is further ahead than this means a broken clock, and perhaps a job that no member runs. */
+    private static final Duration WRONG_CLOCK = Duration.ofHours(1);
+
+    private final Redlock redlock;
+    private final JobMarks marks;
+    private final JobLedger ledger;
+    private @Nullable Wait current;
+
+    /** {@code seen} is the state of the job when the tick arrived. */
+    private record Tick(
+            long time, Phase phase, LeaseRequest request, JobState seen, CompletableFuture<Optional<JobRun>> turn) {
+
+        boolean isUnlimited() {
+            return request.timeout().equals(LeaseRequest.FOREVER);
+        }
+
+        void end() {
+            turn.complete(Optional.empty());
+        }
+    }
+
+    WaitingTick(JobMarks marks, JobLedger ledger) {
+        this.redlock = marks.redlock();
+        this.marks = marks;
+        this.ledger = ledger;
+    }
+
+    /** Reads the marks first, so that a late member does not wait for the run of a later tick. */
+    CompletableFuture<Optional<JobRun>> offer(long time, Phase phase, LeaseRequest request) {
+        CompletableFuture<Optional<JobRun>> turn = new CompletableFuture<>();
+        marks.read(Duration.ZERO).whenComplete((state, unread) -> {
+            Tick tick = new Tick(time, phase, request, unread == null ? state : JobState.NONE, turn);
+            if (unread == null) {
+                ledger.learn(state);
+            }
+            if (tick.seen().isDone(time)) {
+                skipFinished(tick);
+            } else {
+                enqueue(tick).run();
+                turn.whenComplete((run, cancelled) -> withdraw(tick));
+            }
+        });
+        return turn;
+    }
+
+    synchronized boolean isWaiting() {
+        return current != null;
+    }
+
+    private void skipFinished(Tick tick) {
+        long finished = tick.seen().finished();
+        long ahead = finished - redlock.ticker().wallMillis();
+        if (finished > tick.time() && ahead > WRONG_CLOCK.toMillis()) {
+            ledger.dropped(
+                    tick.time(),
+                    "the schedule is marked as finished until " + Instant.ofEpochMilli(finished)
+                            + ". Correct the clocks of the members. If one was ahead, also give the job a new name, or"
+                            + " no member will run it until then");
+        } else if (finished > tick.time() && ahead > 0) {
+            LOG.warn(
+                    "Skipping {}: the tick at {} has finished already. The clocks of the members differ",
+                    ledger.describe(tick.time()),
+                    Instant.ofEpochMilli(finished));
+        }
+        tick.end();
+    }
+
+    /** Keeps the newer tick waiting, and returns what is left to do outside the monitor. */
+    private synchronized Runnable enqueue(Tick tick) {
+        Wait wait = current;
+        if (wait == null) {
+            current = new Wait(tick);
+            return current::acquire;
+        }
+        Tick waiting = wait.tick;
+        if (waiting.time() >= tick.time()) {
+            return waiting.time() == tick.time() ? tick::end : () -> giveUp(tick, REPLACED, null);
+        }
+        // A new acquisition could start a takeover wait again, and never finish it if ticks come faster.
+        if (waiting.isUnlimited() && waiting.request().equals(tick.request())) {
+            wait.tick = tick;
+            return () -> giveUp(waiting, REPLACED, null);
+        }
+        Wait next = new Wait(tick);
+        current = next;
+        return () -> {
+            wait.over.complete(null);
+            giveUp(waiting, REPLACED, null);
+            next.acquire();
+        };
+    }
+
+    private void withdraw(Tick tick) {
+        Wait wait;
+        synchronized (this) {
+            wait = current;
+            if (wait == null || !wait.tick.equals(tick)) {
+                return;
+            }
+            current = null;
+        }
+        wait.over.complete(null);
+        giveUp(tick, "this member stops waiting", null);
+    }
+
+    /** Ends the wait, and returns its tick unless that has been withdrawn or replaced. */
+    private synchronized Optional<Tick> take(Wait wait) {
+        if (!wait.equals(current)) {
+            return Optional.empty();
+        }
+        current = null;
+        return Optional.of(wait.tick);
+    }
+
+    private void giveUp(Tick tick, String reason, @Nullable Throwable failure) {
+        marks.read(Duration.ZERO).whenComplete((read, unread) -> {
+            JobState state = unread == null ? read : tick.seen();
+            boolean isDone = state.isDone(tick.time());
+            if (!isDone && state.tick() != tick.time()) {
+                LOG.warn("This member gives up {}, which has not begun: {}", ledger.describe(tick.time()), reason);
+                ledger.gaveUp(tick.time(), state);
+            }
+            if (isDone || failure == null) {
+                tick.end();
+            } else {
+                tick.turn().completeExceptionally(failure);
+            }
+        });
+    }
+
+    /** Only a read under the lease counts: another member may have finished between an earlier read and the grant. */
+    private void decide(Tick tick, Lease lease, JobState before) {
+        if (before.isDone(tick.time())) {
+            lease.releaseAsync();
+            ledger.gaveUp(tick.time(), tick.seen());
+            ledger.learn(before);
+            tick.end();
+            return;
+        }
+        Duration ttl = tick.request().ttl();
+        JobState begun = before.begin(tick.time(), tick.phase());
+        JobRun run = new JobRun(marks, ledger, begun, lease, ttl);
+        marks.deathsBefore(begun, ttl)
+                .thenCompose(deaths -> marks.write(begun, ttl).thenApply(written -> deaths))
+                .whenComplete((deaths, unwritten) -> {
+                    if (unwritten != null || !lease.isValid()) {
+                        releaseAfter(run.announceStop(), lease);
+                        retry(tick, unwritten);
+                    } else if (deaths >= MAX_DEATHS || begun.run() == JobState.MAX_RUNS) {
+                        String reason = (begun.run() - 1) + " runs did not end, and the members of " + deaths
+                                + " died without a word. The job may be what kills them";
+                        releaseAfter(run.fail(reason), lease).thenRun(tick::end);
+                    } else {
+                        ledger.began(before, begun, redlock.options().memberId());
+                        lease.addListener((lost, loss) -> run.announceStop());
+                        if (!tick.turn().complete(Optional.of(run))) {
+                            releaseAfter(run.announceStop(), lease);
+                        }
+                    }
+                });
+    }
+
+    private static CompletionStage<Void> releaseAfter(CompletionStage<Void> written, Lease lease) {
+        return written.thenRun(lease::releaseAsync);
+    }
+
+    private void retry(Tick tick, @Nullable Throwable failure) {
+        if (failure == null || (tick.isUnlimited() && !(cause(failure) instanceof RedlockClosedException))) {
+            enqueue(tick).run();
+            tick.turn().whenComplete((run, cancelled) -> withdraw(tick));
+        } else {
+            giveUp(tick, String.valueOf(cause(failure).getMessage()), cause(failure));
+        }
+    }
+
+    static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /** One acquisition of the lock, for whichever tick is the newest when it succeeds. */
+    private final class Wait {
+
+        private final CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
+        private volatile Tick tick;
+
+        Wait(Tick tick) {
+            this.tick = tick;
+        }
+
+        void acquire() {
+            try {
+                CompletableFuture<Optional<Lease>> acquiring =
+                        redlock.acquireAsync(tick.request(), Runnable::run, ledger::runsOn);
+                over.thenRun(() -> acquiring.cancel(true));
+                acquiring.whenComplete((lease, failure) -> {
+                    if (failure != null) {
+                        fail(cause(failure));
+                    } else {
+                        lease.ifPresentOrElse(
+                                this::read, () -> fail(new TimeoutException("the lock is taken after the timeout")));
+                    }
+                });
+            } catch (RuntimeException closed) {
+                fail(closed);
+            }
+        }
+
+        private void read(Lease lease) {
+            ledger.runsOn(null);
+            marks.read(tick.request().ttl()).whenComplete((state, unread) -> {
+                Optional<Tick> newest = take(this);
+                if (newest.isPresent() && unread == null && lease.isValid()) {
+                    decide(newest.get(), lease, state);
+                } else {
+                    lease.releaseAsync();
+                    newest.ifPresent(waiting -> retry(waiting, unread));
+                }
+            });
+        }
+
+        private void fail(Throwable failure) {
+            take(this).ifPresent(newest -> giveUp(newest, String.valueOf(failure.getMessage()), failure));
+        }
+    }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Runs each tick of a {@code @Scheduled} method on one member, and repeats a run that was cut off. The method must
+ * return void, and be neither private, final nor {@code @Async}. A call from your own code runs the method as it is.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface OncePerTick {
+
+    /** The name of the job and of its lock, the same on all members. */
+    String value();
+
+    /** The age, such as {@code 6h}, up to which a member runs the latest tick that all have missed. Off by default. */
+    String catchUp() default "0";
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.camel.CamelContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Two Spring Boot applications with the same {@code @Scheduled} methods. */
+@Tag("slow")
+final class OncePerTickIT {
+
+    private static final List<Long> FINISHED_BEFORE_RUN = new CopyOnWriteArrayList<>();
+    private static final AtomicInteger REPORTS = new AtomicInteger();
+
+    @EnableAutoConfiguration
+    @EnableScheduling
+    @Import({NightlyReport.class, EverySecond.class})
+    static class Application {}
+
+    static class NightlyReport {
+
+        @Scheduled(cron = "0 0 2 * * *", zone = "Europe/Berlin")
+        @OncePerTick(value = "report", catchUp = "6h")
+        void write() {
+            REPORTS.incrementAndGet();
+        }
+    }
+
+    static class EverySecond {
+
+        private final Redlock redlock;
+
+        EverySecond(Redlock redlock) {
+            this.redlock = redlock;
+        }
+
+        @Scheduled(cron = "* * * * * *")
+        @OncePerTick("second")
+        void work() {
+            FINISHED_BEFORE_RUN.add(redlock.marks("oncePerTick", Duration.ofDays(8))
+                    .timeout(Duration.ofSeconds(30))
+                    .read("second")
+                    .orElse(-1));
+        }
+    }
+
+    @Test
+    void oneMemberRunsEachTickAndOperatorsCanRunOneAgain() {
+        try (RedisNodes nodes = RedisNodes.start(1);
+                ConfigurableApplicationContext first = start(nodes);
+                ConfigurableApplicationContext second = start(nodes)) {
+            int alone = FINISHED_BEFORE_RUN.size();
+            await().atMost(Duration.ofSeconds(60)).until(() -> FINISHED_BEFORE_RUN.size() >= alone + 4);
+            assertThat(List.copyOf(FINISHED_BEFORE_RUN))
+                    .doesNotHaveDuplicates()
+                    .allMatch(tick -> tick == -1 || tick % 1_000 == 0);
+
+            int before = REPORTS.get();
+            RedlockAdmin admin = new RedlockAdmin(second.getBean(CamelContext.class), null, "a test");
+            admin.runAgain("report");
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() ->
+                            admin.overview().toString().matches(".*name=report, finished=[^,]+, outcome=succeeded.*"));
+            assertThat(REPORTS).hasValue(before + 1);
+
+            first.getBean(NightlyReport.class).write();
+            assertThat(REPORTS).as("after a call by hand").hasValue(before + 2);
+        }
+    }
+
+    private static ConfigurableApplicationContext start(RedisNodes nodes) {
+        return new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties("camel.cluster.redlock.nodes=" + nodes.addresses(), "spring.main.banner-mode=off")
+                .run();
+    }
+}
