@@ -96,14 +96,22 @@ groups:
           severity: warning
         annotations:
           summary: "A run of the schedule {{ $labels.name }} failed"
-          description: No member repeats it. The log of the member that ran it has the exception.
+          description: A member repeats it only if a stop or a lost lock cut it off. The log of the member that ran it has the reason.
       - alert: RedlockTickDropped
         expr: sum by (service, name) (increase(redlock_ticks_total{result="dropped"}[15m])) > 0
         labels:
           severity: warning
         annotations:
           summary: "A tick of the schedule {{ $labels.name }} was dropped"
-          description: A member gave up a waiting tick. Either the job takes longer than its period, Redis was unreachable, or the route stopped.
+          description: No member ran it. Either the job takes longer than its interval, Redis was unreachable, or no member was running.
+      - alert: RedlockJobOverdue
+        # Looks back a day, so that it also fires while no member runs.
+        expr: time() - max by (service, name) (max_over_time(redlock_tick_due_seconds[1d])) > 600
+        labels:
+          severity: warning
+        annotations:
+          summary: "The job {{ $labels.name }} is overdue"
+          description: Its tick has not begun ten minutes after its time. Either no member runs, the previous run hangs, or Redis is unreachable.
       - alert: RedlockMarkUnwritten
         expr: sum by (service, name) (increase(redlock_once_unwritten_total[15m])) > 0
         labels:

@@ -7,10 +7,13 @@ import static io.camelredlock.component.fixture.TestMember.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.recipes.Schedule;
+import io.camelredlock.core.recipes.ScheduledJob;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
@@ -205,6 +208,8 @@ final class MetersIT {
     private void useAllFeatures() throws Exception {
         a.leading("orders");
         viewsOf(a.service).member().engine().counters().prepare("orders", Counters.Event.values());
+        new RedlockAdmin(a.context, null, "a test")
+                .register(a.service.redlock(), new ScheduledJob(a.service.redlock(), "report", Schedule.UNKNOWN));
     }
 
     private Timer waits(String result) {

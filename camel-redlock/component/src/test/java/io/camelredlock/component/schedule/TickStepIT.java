@@ -12,6 +12,8 @@ import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.recipes.Once;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
@@ -213,6 +215,17 @@ final class TickStepIT extends TwoTickingContexts {
         assertThat(maxHold(step)).isEqualTo(LeaseRequest.FOREVER.toMillis());
         assertThat(maxHold(step + "&maxHold=5m")).isEqualTo(300_000);
         assertThat(maxHold("redlock:plain")).isEqualTo(300_000);
+    }
+
+    @Test
+    void workWithoutAResultSucceeds() throws Exception {
+        Redlock redlock = first.start(TestRoutes.of(r -> {})).component().redlock();
+        Once once = new Once(redlock, name);
+
+        assertThat(redlock.<Object>use(redlock.request(name), (lease, signal) -> null))
+                .isEmpty();
+        assertThat(once.<Object>run("mail", (lease, signal) -> null)).isEmpty();
+        assertThat(once.isDone("mail")).isTrue();
     }
 
     private long maxHold(String uri) {

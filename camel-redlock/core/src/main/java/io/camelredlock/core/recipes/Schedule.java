@@ -116,9 +116,15 @@ public final class Schedule {
         return found;
     }
 
+    /** Where the clocks go back by half an hour, Spring names the same time again, so this asks for a later one. */
     long next(long after) {
-        Instant next = firings.apply(Instant.ofEpochMilli(after));
-        return next == null || next.toEpochMilli() <= after ? NEVER : next.toEpochMilli();
+        for (long skip = 0; skip < Duration.ofHours(3).toMillis(); skip = 2 * skip + 1_000) {
+            Instant next = firings.apply(Instant.ofEpochMilli(after + skip));
+            if (next == null || next.toEpochMilli() > after) {
+                return next == null ? NEVER : next.toEpochMilli();
+            }
+        }
+        return NEVER;
     }
 
     long tickOf(long firing) {

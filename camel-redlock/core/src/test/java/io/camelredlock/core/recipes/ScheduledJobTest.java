@@ -9,8 +9,10 @@ import io.camelredlock.core.recipes.JobStatus.Event;
 import io.camelredlock.core.recipes.JobStatus.Outcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 /** Members that come and go around an hourly job, in virtual time. */
@@ -143,6 +145,25 @@ final class ScheduledJobTest {
         assertThat(hanging).hasSize(1);
         assertThat(job.status().outcome()).isEqualTo(Outcome.RUNNING);
         assertThat(job.status().due()).contains(tick.plus(HOUR));
+    }
+
+    @Test
+    void theSampleOfTheManualRunsAtMidnight() {
+        Redlock redlock = engine;
+        Executor executor = Runnable::run;
+        ScheduledJob job = new ScheduledJob(redlock, "report", Schedule.every(Duration.ofDays(1)))
+                .start(executor, run -> write(run.tick()));
+        Instant midnight = tick.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1));
+
+        cluster.time().pause(Duration.between(tick, midnight));
+        cluster.pass(Duration.ofMinutes(3));
+
+        assertThat(ran).containsExactly(midnight);
+        assertThat(job.status().finished()).contains(midnight);
+    }
+
+    private void write(Instant time) {
+        ran.add(time);
     }
 
     @Test

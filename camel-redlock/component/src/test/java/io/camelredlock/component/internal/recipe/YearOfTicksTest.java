@@ -56,7 +56,11 @@ final class YearOfTicksTest {
             UnaryOperator<Instant> next =
                     after -> spring.next(after.atZone(ZoneId.of(zone))).toInstant();
             Schedule ofSpring = Schedule.of(next::apply);
-            runYear(ofSpring, next, ofSpring::scheduledTime);
+            // Spring computes the next firing from the end of the job, and names 01:00 twice on Lord Howe Island.
+            runYear(
+                    ofSpring,
+                    due -> next.apply(due.plus(Duration.ofHours(next.apply(due).isAfter(due) ? 0 : 2))),
+                    ofSpring::scheduledTime);
         }
     }
 

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.schedule;
+
+import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.core.Lease;
+import java.util.concurrent.TimeUnit;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.impl.DefaultCamelContext;
+
+/**
+ * A member JVM with one job, which also runs on release 0.3.0. Its arguments are the nodes and further options of the
+ * step. It prints {@code up}, and {@code begins}, {@code works}, {@code ends} and {@code loses} with the tick and the
+ * machine's monotonic time. SIGTERM stops it with a shutdown timeout that is shorter than the job.
+ */
+final class DeployedJvm {
+
+    static final long INTERVAL_MILLIS = 2_000;
+
+    private DeployedJvm() {}
+
+    public static void main(String[] arguments) throws Exception {
+        CamelContext context = new DefaultCamelContext();
+        context.disableJMX();
+        context.getShutdownStrategy().setTimeUnit(TimeUnit.MILLISECONDS);
+        context.getShutdownStrategy().setTimeout(100);
+        RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
+        component.getConfiguration().setNodes(arguments[0]);
+        component.getConfiguration().setTtl(2_000L);
+        RouteBuilder.addRoutes(
+                context,
+                routes -> routes.from("quartz:job?cron=0/2+*+*+*+*+?")
+                        .to("redlock:job?operation=oncePerTick" + (arguments.length > 1 ? arguments[1] : ""))
+                        .process(DeployedJvm::begin)
+                        .loop(10)
+                        .delay(100)
+                        .syncDelayed()
+                        .end()
+                        .process(exchange -> print("works", tickOf(exchange)))
+                        .end()
+                        .process(exchange -> print("ends", tickOf(exchange))));
+        Runtime.getRuntime().addShutdownHook(new Thread(context::stop));
+        context.start();
+        System.out.println("up");
+        Thread.currentThread().join();
+    }
+
+    private static void begin(Exchange exchange) {
+        String tick = tickOf(exchange);
+        print("begins", tick);
+        exchange.getProperty(RedlockConstants.LEASE, Lease.class).addListener((lease, loss) -> print("loses", tick));
+    }
+
+    private static String tickOf(Exchange exchange) {
+        return exchange.getMessage().getHeader(RedlockConstants.TICK, String.class);
+    }
+
+    private static void print(String what, String tick) {
+        System.out.println(what + " " + tick + " " + System.nanoTime());
+    }
+}

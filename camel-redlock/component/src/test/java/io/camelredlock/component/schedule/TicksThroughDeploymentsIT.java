@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.fixture.EarlierComponent;
+import io.camelredlock.testkit.JvmProcess;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** JVMs share one job while they are killed, stopped and replaced. The long form lasts 100 ticks. */
+@Tag("slow")
+@Tag("scenario")
+@Tag("workload")
+final class TicksThroughDeploymentsIT {
+
+    private static final int TICKS = Boolean.getBoolean("redlock.long") ? 100 : 20;
+
+    private final List<Member> members = new CopyOnWriteArrayList<>();
+    private final List<Run> runs = new CopyOnWriteArrayList<>();
+    private final String today = System.getProperty("java.class.path");
+
+    @AfterEach
+    void endMembers() {
+        members.forEach(member -> member.process.close());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    @Timeout(600)
+    void everyTickIsFinishedOrReplacedAndOnlyAStopRepeatsOne(int servers) {
+        try (RedisNodes nodes = RedisNodes.start(servers)) {
+            String[] arguments = {nodes.addresses(), "&catchUp=1h"};
+            long end = System.currentTimeMillis() + TICKS * DeployedJvm.INTERVAL_MILLIS;
+            int faults = 0;
+            for (; faults < 5 || System.currentTimeMillis() < end; faults++) {
+                while (members.size() < 2) {
+                    start(today, arguments);
+                }
+                disturb(faults % 5, arguments);
+                awaitFinishedTick();
+            }
+
+            checkHistory();
+            assertThat(runs).as("runs that a fault cut off").anyMatch(run -> !run.ended);
+            System.out.printf(
+                    "%d servers: %d faults, %d runs, %d cut off, %d repeats%n",
+                    servers,
+                    faults,
+                    runs.size(),
+                    runs.stream().filter(run -> !run.ended).count(),
+                    runs.size() - runs.stream().map(run -> run.tick).distinct().count());
+        }
+    }
+
+    private void disturb(int fault, String[] arguments) {
+        int before = runs.size();
+        soon().until(() -> runs.size() > before);
+        Member worker = runs.get(before).member;
+        Member standby = members.stream()
+                .filter(member -> !member.equals(worker))
+                .findAny()
+                .orElseThrow();
+        switch (fault) {
+            case 0 -> worker.end(true);
+            case 1 -> worker.end(false);
+            case 2, 3 -> {
+                for (Member old : fault == 2 ? List.of(worker, standby) : List.of(standby, worker)) {
+                    old.end(false);
+                    start(today, arguments);
+                }
+            }
+            default -> {
+                worker.end(false);
+                standby.end(false);
+                start(today, arguments);
+            }
+        }
+    }
+
+    @Test
+    void noTickRunsTwiceBesideTheEarlierReleaseOrAfterARollBack() throws Exception {
+        String earlier = EarlierComponent.V0_3_0.classPath();
+        try (RedisNodes nodes = RedisNodes.start(1)) {
+            Member old = start(earlier, nodes.addresses());
+            for (String release : List.of(today, earlier)) {
+                awaitFinishedTick();
+                Member next = start(release, nodes.addresses());
+                awaitFinishedTick();
+                awaitFinishedTick();
+                old.end(false);
+                old = next;
+            }
+            awaitFinishedTick();
+
+            checkHistory();
+            assertThat(runs.stream().map(run -> run.member).distinct()).hasSize(3);
+        }
+    }
+
+    private void awaitFinishedTick() {
+        long now = System.currentTimeMillis();
+        soon().until(() -> runs.stream().anyMatch(run -> run.ended && run.tick > now));
+    }
+
+    /** A member that was ended may have printed the end of its last run without marking it. */
+    private void checkHistory() {
+        List<Run> history =
+                runs.stream().sorted(Comparator.comparingLong(run -> run.began)).toList();
+        for (int i = 1; i < history.size(); i++) {
+            Run earlier = history.get(i - 1);
+            Run run = history.get(i);
+            boolean wasCutOff = earlier.lost || (earlier.member.ended && earlier.equals(earlier.member.last));
+            assertThat(run.tick)
+                    .as("the tick after %s", earlier.tick)
+                    .isGreaterThanOrEqualTo(earlier.tick + (wasCutOff ? 0 : 1));
+            assertThat(earlier.ended || wasCutOff)
+                    .as("tick %s ended or was cut off", earlier.tick)
+                    .isTrue();
+            assertThat(earlier.lost || earlier.lastSign < run.began)
+                    .as("tick %s overlaps no later run", earlier.tick)
+                    .isTrue();
+        }
+    }
+
+    private Member start(String classPath, String... arguments) {
+        Member member = new Member(classPath, arguments);
+        members.add(member);
+        soon().until(() -> member.up);
+        return member;
+    }
+
+    private static ConditionFactory soon() {
+        return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofMinutes(2));
+    }
+
+    /** One member's attempt at one tick. Times are monotonic nanoseconds. */
+    private static final class Run {
+
+        final Member member;
+        final long tick;
+        final long began;
+        volatile long lastSign;
+        volatile boolean ended;
+        volatile boolean lost;
+
+        Run(Member member, long tick, long began) {
+            this.member = member;
+            this.tick = tick;
+            this.began = began;
+            this.lastSign = began;
+        }
+    }
+
+    /** One JVM. */
+    private final class Member {
+
+        final JvmProcess process;
+        volatile Run last = new Run(this, -1, 0);
+        volatile boolean up;
+        volatile boolean ended;
+
+        Member(String classPath, String... arguments) {
+            process = JvmProcess.of(DeployedJvm.class)
+                    .classPath(classPath)
+                    .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx96m")
+                    .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
+                    .arguments(arguments)
+                    .onLine(this::said)
+                    .start();
+        }
+
+        void end(boolean byKill) {
+            ended = true;
+            if (byKill) {
+                process.kill();
+            } else {
+                process.terminate();
+            }
+            soon().until(() -> !process.isAlive());
+            members.remove(this);
+        }
+
+        private void said(String line) {
+            String[] words = line.split(" ", -1);
+            switch (words[0]) {
+                case "up" -> up = true;
+                case "begins" -> {
+                    last = new Run(this, Long.parseLong(words[1]), Long.parseLong(words[2]));
+                    runs.add(last);
+                }
+                case "works" -> last.lastSign = Long.parseLong(words[2]);
+                case "ends" -> last.ended = true;
+                case "loses" ->
+                    runs.stream()
+                            .filter(run -> run.member.equals(this) && run.tick == Long.parseLong(words[1]))
+                            .forEach(run -> run.lost = true);
+                default -> System.err.println(line);
+            }
+        }
+    }
+}
