@@ -163,7 +163,9 @@ final class ScheduledMethods implements BeanPostProcessor, SmartLifecycle, Order
         private final Duration catchUp;
         private final @Nullable Schedule schedule;
         private final ScheduledMethodRunnable work;
+        private final boolean isInterval;
         private @Nullable ScheduledJob job;
+        private Instant previous = Instant.EPOCH;
 
         Job(Object bean, Method method) {
             OncePerTick once =
@@ -181,6 +183,7 @@ final class ScheduledMethods implements BeanPostProcessor, SmartLifecycle, Order
             name = resolve(once.value());
             catchUp = DurationStyle.detectAndParse(resolve(once.catchUp()));
             schedule = scheduleOf(when);
+            isInterval = resolve(when.cron()).isEmpty();
             work = new ScheduledMethodRunnable(bean, AopUtils.selectInvocableMethod(method, bean.getClass()));
         }
 
@@ -203,8 +206,16 @@ final class ScheduledMethods implements BeanPostProcessor, SmartLifecycle, Order
             if (started != null && schedule != null) {
                 Instant now = Instant.ofEpochMilli(
                         beans.getBean(Redlock.class).ticker().wallMillis());
-                started.run(schedule.scheduledTime(now), threads(), run -> work.run());
+                started.run(tickAt(schedule.scheduledTime(now), schedule), threads(), run -> work.run());
             }
+        }
+
+        /** A method with a fixed rate that fires late and then on time hits one interval twice. It then takes the next. */
+        private synchronized Instant tickAt(Instant time, Schedule firings) {
+            previous = !isInterval || time.isAfter(previous)
+                    ? time
+                    : firings.next(time).orElse(time);
+            return previous;
         }
 
         @SuppressWarnings("FutureReturnValueIgnored") // the job logs what its work throws

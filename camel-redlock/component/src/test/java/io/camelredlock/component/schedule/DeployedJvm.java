@@ -4,6 +4,7 @@ package io.camelredlock.component.schedule;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.core.Lease;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
@@ -11,12 +12,14 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 
 /**
- * A member JVM with one job, which also runs on release 0.3.0. Its arguments are the nodes and further options of the
- * step. It prints {@code up}, and {@code begins}, {@code works}, {@code ends} and {@code loses} with the tick and the
- * machine's monotonic time. SIGTERM stops it with a shutdown timeout that is shorter than the job.
+ * A member JVM with one job, which also runs on release 0.3.0. Its arguments are the nodes, further options of the step,
+ * the cron expression, and the length of the job in tenths of a second. It prints {@code up}, and {@code begins}, {@code
+ * works}, {@code ends} and {@code loses} with the tick and the machine's monotonic time. SIGTERM stops it with a
+ * shutdown timeout that is shorter than the job.
  */
 final class DeployedJvm {
 
+    static final Duration TTL = Duration.ofSeconds(2);
     static final long INTERVAL_MILLIS = 2_000;
 
     private DeployedJvm() {}
@@ -28,13 +31,13 @@ final class DeployedJvm {
         context.getShutdownStrategy().setTimeout(100);
         RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
         component.getConfiguration().setNodes(arguments[0]);
-        component.getConfiguration().setTtl(2_000L);
+        component.getConfiguration().setTtl(TTL.toMillis());
         RouteBuilder.addRoutes(
                 context,
-                routes -> routes.from("quartz:job?cron=0/2+*+*+*+*+?")
-                        .to("redlock:job?operation=oncePerTick" + (arguments.length > 1 ? arguments[1] : ""))
+                routes -> routes.from("quartz:job?trigger.timeZone=UTC&cron=" + argument(arguments, 2, "0/2+*+*+*+*+?"))
+                        .to("redlock:job?operation=oncePerTick" + argument(arguments, 1, ""))
                         .process(DeployedJvm::begin)
-                        .loop(10)
+                        .loop(Integer.parseInt(argument(arguments, 3, "10")))
                         .delay(100)
                         .syncDelayed()
                         .end()
@@ -45,6 +48,10 @@ final class DeployedJvm {
         context.start();
         System.out.println("up");
         Thread.currentThread().join();
+    }
+
+    private static String argument(String[] arguments, int index, String otherwise) {
+        return arguments.length > index ? arguments[index] : otherwise;
     }
 
     private static void begin(Exchange exchange) {

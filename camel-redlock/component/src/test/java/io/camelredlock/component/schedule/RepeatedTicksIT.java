@@ -15,18 +15,23 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Date;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.quartz.QuartzComponent;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quartz.Scheduler;
+import org.quartz.impl.matchers.GroupMatcher;
+import org.quartz.spi.OperableTrigger;
 
 /** Ticks that no scheduler fires again: those that were cut off, missed or asked for. */
 @Tag("camel-contract")
@@ -172,6 +177,34 @@ final class RepeatedTicksIT extends TwoTickingContexts {
         soon().until(() -> count(first, TICK_DROPPED) >= 2 && !work.entries().isEmpty());
 
         assertThat(work.entries()).hasSize(1);
+    }
+
+    @Test
+    void aMisfireKeepsItsScheduledTime() throws Exception {
+        first.start(TestRoutes.of(r -> r.from(nightly).to(step).process(shortWork())));
+        Scheduler quartz =
+                first.context.getComponent("quartz", QuartzComponent.class).getScheduler();
+        OperableTrigger trigger = (OperableTrigger) quartz.getTrigger(
+                quartz.getTriggerKeys(GroupMatcher.anyGroup()).iterator().next());
+        trigger.setStartTime(Date.from(due.toInstant()));
+
+        quartz.rescheduleJob(trigger.getKey(), trigger);
+
+        soon().until(() -> !work.entries().isEmpty());
+        assertThat(work.entries()).containsExactly(tick);
+    }
+
+    @Test
+    void aTimeThatTheRouteSetsWinsOverItsSchedule() throws Exception {
+        first.start(TestRoutes.of(r -> List.of("quartz:q?cron=*+*+*+*+*+?", "timer:t?period=500")
+                .forEach(source -> r.from(source)
+                        .process(exchange -> exchange.getMessage().setHeader("scheduledFireTime", 1_234))
+                        .to("redlock:" + name + source.charAt(0) + "?operation=oncePerTick")
+                        .process(shortWork()))));
+
+        soon().until(() -> work.entries().size() >= 2);
+
+        assertThat(work.entries()).containsExactly("1234", "1234");
     }
 
     private static RedlockAdmin admin(LockContext member) {

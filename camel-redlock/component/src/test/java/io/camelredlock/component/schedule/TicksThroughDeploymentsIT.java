@@ -5,9 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.EarlierComponent;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,6 +69,35 @@ final class TicksThroughDeploymentsIT {
                     runs.size(),
                     runs.stream().filter(run -> !run.ended).count(),
                     runs.size() - runs.stream().map(run -> run.tick).distinct().count());
+        }
+    }
+
+    /** No later tick comes to replace this one, and no member waits for it. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aNightsRunSurvivesTwoKillsAndTwoStopsOfItsOnlyMember(int servers) {
+        ZonedDateTime due =
+                Instant.now().minusSeconds(600).truncatedTo(ChronoUnit.MINUTES).atZone(ZoneOffset.UTC);
+        String nightly = "0+" + due.getMinute() + "+" + due.getHour() + "+*+*+?";
+        try (RedisNodes nodes = RedisNodes.start(servers);
+                Redlock engine = JedisRedlock.connect(
+                        JedisOptions.builder().nodes(nodes.addresses()).build(),
+                        RedlockOptions.builder().ttl(DeployedJvm.TTL).build())) {
+            engine.marks("oncePerTick", Duration.ofDays(8))
+                    .timeout(Duration.ofMinutes(1))
+                    .write("job", due.minusDays(1).toInstant().toEpochMilli());
+            for (boolean byKill : List.of(true, false, true, false)) {
+                Member member = start(today, nodes.addresses(), runs.isEmpty() ? "&catchUp=1h" : "", nightly, "36000");
+                soon().until(() -> member.last.tick > 0);
+                member.end(byKill);
+            }
+            Member last = start(today, nodes.addresses(), "", nightly);
+            soon().until(() -> last.last.ended);
+
+            assertThat(runs)
+                    .hasSize(5)
+                    .allMatch(run -> run.tick == due.toInstant().toEpochMilli());
+            checkHistory();
         }
     }
 

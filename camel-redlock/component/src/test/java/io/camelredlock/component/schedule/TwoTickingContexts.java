@@ -36,8 +36,8 @@ abstract class TwoTickingContexts {
 
     @BeforeEach
     void createMembers(RedisNodes nodes) {
-        first = new LockContext(nodes);
-        second = new LockContext(nodes);
+        first = new LockContext(nodes).withShortTtl();
+        second = new LockContext(nodes).withShortTtl();
     }
 
     @AfterEach

@@ -4,6 +4,7 @@ package io.camelredlock.core.recipes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +25,9 @@ public final class Schedule {
     private final Function<Instant, @Nullable Instant> firings;
     private final long period;
     private final long slack;
-    private final boolean hasGaps;
+    private final BooleanSupplier hasGaps;
 
-    private Schedule(Function<Instant, @Nullable Instant> firings, long period, long slack, boolean hasGaps) {
+    private Schedule(Function<Instant, @Nullable Instant> firings, long period, long slack, BooleanSupplier hasGaps) {
         this.firings = firings;
         this.period = period;
         this.slack = slack;
@@ -39,14 +40,17 @@ public final class Schedule {
      * @param next returns the first fire time after the given time, or null if there is none
      */
     public static Schedule of(Function<Instant, @Nullable Instant> next) {
-        return new Schedule(next, 1, 0, false);
+        return new Schedule(next, 1, 0, () -> false);
     }
 
     /** Creates a schedule with one tick per interval, aligned to UTC. A member may fire at any time in the interval. */
     public static Schedule every(Duration interval) {
         long millis = positive("interval", interval);
         return new Schedule(
-                after -> Instant.ofEpochMilli((after.toEpochMilli() / millis + 1) * millis), millis, millis, false);
+                after -> Instant.ofEpochMilli((after.toEpochMilli() / millis + 1) * millis),
+                millis,
+                millis,
+                () -> false);
     }
 
     /** Returns a copy whose ticks are the starts of the slots in which it fires. The slots are aligned to UTC. */
@@ -54,9 +58,9 @@ public final class Schedule {
         return new Schedule(firings, positive("period", length), slack, hasGaps);
     }
 
-    /** Returns a copy for an application that leaves out some firings, as on holidays. Nobody then misses those. */
-    public Schedule withGaps() {
-        return new Schedule(firings, period, slack, true);
+    /** Returns a copy for an application that leaves out some firings, as on holidays. While the condition holds, the job is never overdue, and a tick that no member fired does not count as dropped. */
+    public Schedule withGapsIf(BooleanSupplier condition) {
+        return new Schedule(firings, period, slack, () -> hasGaps() || condition.getAsBoolean());
     }
 
     private static long positive(String option, Duration value) {
@@ -64,6 +68,12 @@ public final class Schedule {
             throw new IllegalArgumentException(option + " must be at least 1 ms, but is " + value.toMillis() + " ms");
         }
         return value.toMillis();
+    }
+
+    /** Returns the first fire time after the given time. */
+    public Optional<Instant> next(Instant time) {
+        long next = next(time.toEpochMilli());
+        return next == NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(next));
     }
 
     /** Returns the latest fire time that is not after the given time. */
@@ -142,7 +152,7 @@ public final class Schedule {
     }
 
     boolean hasGaps() {
-        return hasGaps;
+        return hasGaps.getAsBoolean();
     }
 
     /** How long a mark that is written now must last. A read renews it at half of this, which still covers two intervals. */

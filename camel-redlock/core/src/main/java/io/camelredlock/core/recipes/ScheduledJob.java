@@ -171,6 +171,9 @@ public final class ScheduledJob implements AutoCloseable {
         } else {
             end(run, run.succeed());
         }
+        if (closed) {
+            await(ending); // The application may close the engine as soon as this thread is free.
+        }
     }
 
     private void end(JobRun run, CompletionStage<Void> written) {

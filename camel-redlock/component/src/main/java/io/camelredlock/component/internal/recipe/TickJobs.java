@@ -90,7 +90,7 @@ public final class TickJobs {
         }
         Job job = watched.getOrDefault(name, unwatched.remove(name));
         if (job == null || !job.engine().equals(engine)) {
-            job = create(name, inSlots(Schedule.UNKNOWN, period), null);
+            job = create(name, inSlots(Schedule.UNKNOWN, period), null, new TickTime());
         }
         if (!watched.containsKey(name)) {
             unwatched.put(name, job);
@@ -129,9 +129,12 @@ public final class TickJobs {
         }
         unwatch(name);
         TickStep step = paths.getOrDefault(only, paths.values().iterator().next());
-        Schedule fires = source == null || only == null || only.setsTime() ? Schedule.UNKNOWN : source.schedule();
-        Schedule schedule = inSlots(only != null && only.mayFilter() ? fires.withGaps() : fires, step.period());
-        Job job = create(name, schedule, source);
+        TickTime times = new TickTime();
+        boolean setsTime = only != null && only.setsTime() && step.period() == null;
+        Schedule fires = source == null || setsTime ? Schedule.UNKNOWN : source.schedule();
+        boolean mayFilter = only != null && only.mayFilter();
+        Schedule schedule = inSlots(fires.withGapsIf(() -> mayFilter || times.isNamedByRoute()), step.period());
+        Job job = create(name, schedule, source, times);
         warn(step, source != null && source.interval() == 0 ? schedule : Schedule.UNKNOWN, context);
         if (step.catchUp() > 0 && fires.equals(Schedule.UNKNOWN)) {
             LOG.warn(
@@ -173,11 +176,11 @@ public final class TickJobs {
         return period == null ? schedule : schedule.inSlotsOf(Duration.ofMillis(period));
     }
 
-    private Job create(String name, Schedule schedule, @Nullable TickSource source) {
+    private Job create(String name, Schedule schedule, @Nullable TickSource source, TickTime times) {
         CamelEngine engine = locks.engine();
         ScheduledJob recipe = new ScheduledJob(engine.redlock(), name, schedule);
         engine.counters().jobs().count(recipe);
-        return new Job(engine, recipe, source, new TickTime());
+        return new Job(engine, recipe, source, times);
     }
 
     private void unwatch(String name) {

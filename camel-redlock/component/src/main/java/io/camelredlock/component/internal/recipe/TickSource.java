@@ -53,7 +53,7 @@ record TickSource(Route route, Schedule schedule, long interval) {
             return new TickSource(route, Schedule.UNKNOWN, 0);
         }
         Schedule schedule = Schedule.every(Duration.ofMillis(interval));
-        return new TickSource(route, firings > 1 ? schedule.withGaps() : schedule, interval);
+        return new TickSource(route, schedule.withGapsIf(() -> firings > 1), interval);
     }
 
     private static TickSource ofTimer(Route route, Endpoint timer) {

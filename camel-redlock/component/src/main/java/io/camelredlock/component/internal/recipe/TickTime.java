@@ -17,6 +17,12 @@ final class TickTime {
 
     private long previousSlot = -1;
     private long previousFiring;
+    private volatile boolean isNamedByRoute;
+
+    /** Whether a scheduler's route has set the header itself, so that its schedule says nothing about the ticks. */
+    boolean isNamedByRoute() {
+        return isNamedByRoute;
+    }
 
     long of(Exchange exchange, String name, @Nullable Long period, @Nullable TickSource source) {
         Long repeated = exchange.getProperty(TickSource.REPEAT, Long.class);
@@ -39,7 +45,11 @@ final class TickTime {
                             .toEpochMilli();
         }
         long time = header(message, name);
-        if (!source.isQuartz() || !QuartzSchedules.hasItsOwnTime(message, time) || QuartzSchedules.isByHand(message)) {
+        if (!source.isQuartz() || !QuartzSchedules.hasItsOwnTime(message, time)) {
+            isNamedByRoute = true;
+            return time;
+        }
+        if (QuartzSchedules.isByHand(message)) {
             return time;
         }
         // After a misfire Quartz names the present time, which differs on each member.

@@ -83,7 +83,7 @@ final class YearOfTicksTest {
             for (int member = random.nextInt(3); member < 3; member++) {
                 cluster.time().pause(Duration.between(now(cluster), due.plusSeconds(delays[member])));
                 jobs.get(member).run(naming.apply(now(cluster)), Runnable::run, run -> ran.add(run.tick()));
-                cluster.pass(Duration.ofSeconds(10));
+                cluster.pass(Duration.ofSeconds(1));
             }
         }
         assertThat(ran).isEqualTo(fired);
