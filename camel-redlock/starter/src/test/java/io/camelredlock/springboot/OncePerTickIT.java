@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.CamelContext;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.cron.SpringCronConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
@@ -22,17 +25,28 @@ import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Two Spring Boot applications with the same {@code @Scheduled} methods. */
+/** Two Spring Boot applications with the same {@code @Scheduled} methods, and a route on Spring's scheduler. */
 @Tag("slow")
 final class OncePerTickIT {
 
     private static final List<Long> FINISHED_BEFORE_RUN = new CopyOnWriteArrayList<>();
+    private static final List<Long> ROUTE_TICKS = new CopyOnWriteArrayList<>();
     private static final AtomicInteger REPORTS = new AtomicInteger();
 
     @EnableAutoConfiguration
     @EnableScheduling
     @Import({NightlyReport.class, EverySecond.class})
-    static class Application {}
+    static class Application extends RouteBuilder {
+
+        @Override
+        public void configure() {
+            from("cron:second?schedule=0/2+*+*+*+*+*")
+                    .routeId("cron")
+                    .to("redlock:route?operation=oncePerTick")
+                    .process(exchange ->
+                            ROUTE_TICKS.add(exchange.getMessage().getHeader(RedlockConstants.TICK, Long.class)));
+        }
+    }
 
     static class NightlyReport {
 
@@ -72,9 +86,23 @@ final class OncePerTickIT {
                     .doesNotHaveDuplicates()
                     .allMatch(tick -> tick == -1 || tick % 1_000 == 0);
 
+            int ticks = ROUTE_TICKS.size();
+            await().atMost(Duration.ofSeconds(60)).until(() -> ROUTE_TICKS.size() >= ticks + 2);
+            assertThat(first.getBean(CamelContext.class).getRoute("cron").getConsumer())
+                    .isInstanceOf(SpringCronConsumer.class);
+            assertThat(List.copyOf(ROUTE_TICKS)).doesNotHaveDuplicates().allMatch(tick -> tick % 2_000 == 0);
+
             int before = REPORTS.get();
             RedlockAdmin admin = new RedlockAdmin(second.getBean(CamelContext.class), null, "a test");
-            admin.runAgain("report");
+            CamelContext camel = second.getBean(CamelContext.class);
+            assertThat(new RedlockActuatorEndpoint(camel, false)
+                            .act("runAgain", "report", null, null, null)
+                            .getStatus())
+                    .isEqualTo(403);
+            assertThat(new RedlockActuatorEndpoint(camel, true)
+                            .act("runAgain", "report", null, null, null)
+                            .getStatus())
+                    .isEqualTo(200);
             await().atMost(Duration.ofSeconds(60))
                     .until(() ->
                             admin.overview().toString().matches(".*name=report, finished=[^,]+, outcome=succeeded.*"));
