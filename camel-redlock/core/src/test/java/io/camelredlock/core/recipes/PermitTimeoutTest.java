@@ -28,7 +28,7 @@ class PermitTimeoutTest {
 
     @Test
     void aWaiterGivesUpWhenTheEnginesTimeHasPassed() {
-        cluster.await(ask(holder)).orElseThrow();
+        assertThat(cluster.await(ask(holder))).isPresent();
         CompletableFuture<Optional<Lease>> permit = ask(waiter);
 
         cluster.pass(TIMEOUT.minusMillis(1));
@@ -47,7 +47,7 @@ class PermitTimeoutTest {
 
     @Test
     void aWaiterNeedsNoTimerToLearnThatTheEngineHasClosed() {
-        cluster.await(ask(holder)).orElseThrow();
+        assertThat(cluster.await(ask(holder))).isPresent();
         CompletableFuture<Optional<Lease>> permit = ask(waiter);
         cluster.pass(Duration.ofMillis(100));
 
