@@ -3,6 +3,7 @@ package io.camelredlock.component;
 
 import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.NamespaceElection;
+import io.camelredlock.component.internal.lock.ShapeWarnings;
 import io.camelredlock.component.internal.routes.NamespacePolicy;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.List;
@@ -57,6 +58,7 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         super.onInit(route);
         namespace = namespace == null ? null : route.getCamelContext().resolvePropertyPlaceholders(namespace);
         RedlockClusterService service = clusterService != null ? clusterService : findService(route.getCamelContext());
+        ShapeWarnings.checkRefusals(route);
         guards.put(
                 route.getRouteId(),
                 new Guard(service.views(), findNamespace(route), NamespaceRoutes.stopsWithLeadership(route)));

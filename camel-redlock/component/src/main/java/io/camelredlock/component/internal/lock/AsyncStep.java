@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.lock;
 
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,22 +35,40 @@ final class AsyncStep {
      * Resumes the exchange now or later.
      *
      * @param synchronous whether to block this thread until the result arrives
+     * @param holdBack whether to keep this thread until then, although the route continues on another
      * @return whether the exchange has resumed on this thread
      */
-    static boolean resume(StepResult.Pending pending, Exchange exchange, boolean synchronous, AsyncCallback callback) {
+    static boolean resume(
+            StepResult.Pending pending,
+            Exchange exchange,
+            boolean synchronous,
+            boolean holdBack,
+            AsyncCallback callback) {
         if (!synchronous && !pending.stage().toCompletableFuture().isDone()) {
             StepErrors.watch(exchange); // an Error on a route thread would not reach the caller
             Map<String, String> mdc = MDC.getCopyOfContextMap();
+            CountDownLatch arrived = new CountDownLatch(holdBack ? 1 : 0);
             pending.stage()
                     .whenComplete((result, failure) -> continueWith(mdc, exchange, () -> {
+                        arrived.countDown();
                         apply(result, failure, exchange);
                         callback.done(false);
                     }));
+            holdBackUntil(arrived);
             return false;
         }
         await(pending, exchange);
         callback.done(true);
         return true;
+    }
+
+    /** Waits on a latch, because a thread that waits on a future may be made to run the route that depends on it. */
+    private static void holdBackUntil(CountDownLatch arrived) {
+        try {
+            arrived.await();
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Camel neither restores the MDC inside a policy, nor replaces keys that an earlier exchange left on the thread. */

@@ -24,7 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,6 +100,19 @@ public final class ComponentLocks {
         ExchangeLock lock = register(lease, purpose, settings);
         ExchangeLocks.add(lock, exchange);
         ResultHeaders.acquired(exchange, purpose.names(), lock);
+        if (settings.getPermits() > 1
+                && settings instanceof Endpoint
+                && heldByParts(purpose.names(), exchange) >= settings.getPermits()) {
+            ShapeWarnings.partsHoldAllPermits(exchange);
+        }
+    }
+
+    private long heldByParts(List<String> names, Exchange part) {
+        return part.getProperty(ExchangePropertyKey.CORRELATION_ID) == null
+                ? 0
+                : held.values().stream()
+                        .filter(lock -> lock.touches(names) && lock.isOwnedBy(part))
+                        .count();
     }
 
     /** Fails the exchange if it loses a lease that is no lock of the route. The caller releases the lease. */

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ final class ExchangeLock {
     private final LockEntries entries = new LockEntries();
 
     private volatile Function<Exchange, String> holder = asking -> "an exchange of this context";
+    private volatile Predicate<Exchange> owner = asking -> false;
     private volatile @Nullable String routeId;
     private volatile boolean lossReported;
     private volatile boolean ended;
@@ -101,9 +103,15 @@ final class ExchangeLock {
         return !isEnded() && purpose.names().stream().anyMatch(resources::contains);
     }
 
-    void heldBy(Function<Exchange, String> description, @Nullable String route) {
+    void heldBy(Function<Exchange, String> description, Predicate<Exchange> owns, @Nullable String route) {
+        owner = owns;
         holder = description;
         routeId = route;
+    }
+
+    /** Also true for the other parts of a shared unit of work. */
+    boolean isOwnedBy(Exchange exchange) {
+        return owner.test(exchange);
     }
 
     Optional<String> route() {

@@ -49,7 +49,8 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
             lock.entries().enter(LockEntry.of(exchange));
         }
         String route = LockEntry.of(exchange).routeId();
-        lock.heldBy(keep(lock, exchange)::describe, route.isEmpty() ? exchange.getFromRouteId() : route);
+        ExchangeLocks kept = keep(lock, exchange);
+        lock.heldBy(kept::describe, kept::isOwnedBy, route.isEmpty() ? exchange.getFromRouteId() : route);
     }
 
     /** Re-enters a lock that the exchange holds or was passed. */
@@ -207,6 +208,12 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
     /** Ended locks stay in the list, so that running copies can see that they are unprotected. */
     @Override
     public void onDone(Exchange exchange) {
+        if (held.stream()
+                .anyMatch(lock -> !lock.isManual()
+                        && !lock.isEnded()
+                        && !lock.purpose().names().isEmpty())) {
+            ShapeWarnings.locksEnded(exchange);
+        }
         held.stream().filter(lock -> !lock.isManual()).forEach(lock -> lock.complete(exchange));
         forgetEnded(exchange);
     }

@@ -40,7 +40,9 @@ public final class LockedBlock extends DelegateAsyncProcessor {
             LockOperations operations = new LockOperations(locks, policy, locks.resultThreads(synchronous));
             List<String> names = ResourceNames.of(resource.evaluate(exchange, Object.class), policy.getSeparator());
             StepResult.Pending pending = operations.acquire(LockCall.acquire(names, policy), exchange);
-            boolean now = AsyncStep.resume(pending, exchange, synchronous, sync -> {
+            boolean holdBack =
+                    Backlog.holdsBack(policy, exchange) && names.get(0).equals(policy.getResource());
+            boolean now = AsyncStep.resume(pending, exchange, synchronous, holdBack, sync -> {
                 if (!sync) {
                     enter(names, exchange, callback, false);
                 }

@@ -25,10 +25,12 @@ public final class LossGuard implements InterceptStrategy {
      * no plugins.
      */
     public static void addTo(CamelContext context) {
+        WorkEndSteps.addTo(context);
         boolean present = context.getCamelContextExtension().getInterceptStrategies().stream()
                 .anyMatch(LossGuard.class::isInstance);
         if (!present) {
             context.getCamelContextExtension().addInterceptStrategy(new LossGuard());
+            context.addLifecycleStrategy(new ShapeWarnings());
         }
     }
 

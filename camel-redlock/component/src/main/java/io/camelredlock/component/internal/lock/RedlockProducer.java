@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.LockNotHeldException;
+import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.core.Redlock;
 import org.apache.camel.AsyncCallback;
@@ -39,9 +40,11 @@ public final class RedlockProducer extends DefaultAsyncProducer {
     public boolean process(Exchange exchange, AsyncCallback callback) {
         boolean synchronous = endpoint.isSynchronous() || exchange.isTransacted();
         try {
+            boolean isFixed = exchange.getMessage().getHeader(RedlockConstants.OVERRIDE_RESOURCE) == null;
             LockCall call = OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint);
             LockOperations operations = new LockOperations(locks, endpoint, locks.resultThreads(synchronous));
-            return AsyncStep.resume(step.begin(operations, call, exchange), exchange, synchronous, callback);
+            boolean holdBack = Backlog.holdsBack(endpoint, exchange) && isFixed;
+            return AsyncStep.resume(step.begin(operations, call, exchange), exchange, synchronous, holdBack, callback);
         } catch (LockNotHeldException | RuntimeException refused) {
             exchange.setException(refused);
             callback.done(true);

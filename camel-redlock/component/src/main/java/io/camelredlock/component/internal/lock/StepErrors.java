@@ -28,9 +28,13 @@ final class StepErrors extends DelegateAsyncProcessor {
         exchange.setProperty(WATCHED, true);
     }
 
+    static boolean isWatched(Exchange exchange) {
+        return exchange.getProperty(WATCHED) != null;
+    }
+
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        if (exchange.getProperty(WATCHED) == null) {
+        if (!isWatched(exchange)) {
             return super.process(exchange, callback);
         }
         StepEnd end = new StepEnd(callback);

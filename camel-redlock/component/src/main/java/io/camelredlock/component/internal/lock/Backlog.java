@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import org.apache.camel.DelegateEndpoint;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.apache.camel.support.ScheduledPollEndpoint;
+
+/**
+ * Keeps a backlog in its queue, folder or table while the permits are taken. A consumer whose thread is freed would pull
+ * in all its work, which would then time out together. So its thread stays until the exchange has a permit, and the
+ * work still runs on a route thread. Other consumers, such as HTTP servers, are never held back.
+ */
+final class Backlog {
+
+    private Backlog() {}
+
+    /** Ask before the step. An exchange that has passed another lock step may have left the consumer's thread. */
+    static boolean holdsBack(LockSettings settings, Exchange exchange) {
+        if (settings.getPermits() <= 1 || StepErrors.isWatched(exchange)) {
+            return false;
+        }
+        Endpoint from = exchange.getFromEndpoint();
+        Endpoint source = from instanceof DelegateEndpoint master ? master.getEndpoint() : from;
+        return source instanceof ScheduledPollEndpoint
+                || (source != null && source.getEndpointUri().startsWith("seda:"));
+    }
+}

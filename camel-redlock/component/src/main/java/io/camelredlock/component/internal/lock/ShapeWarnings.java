@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.RedlockConstants;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+import org.apache.camel.DelegateEndpoint;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.support.ExchangeHelper;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.support.PluginHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns of routes whose shape defeats a lock or a leadership, and names the way round. Thread-safe. */
+public final class ShapeWarnings extends LifecycleStrategySupport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ShapeWarnings.class);
+    private static final Set<Route> WARNED_OF_KAMELET = routes();
+    private static final Set<Route> WARNED_OF_PERMITS = routes();
+
+    ShapeWarnings() {}
+
+    private static Set<Route> routes() {
+        return Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    }
+
+    /** Camel starts the source of a Kamelet as a route of its own, which master: does not control. */
+    @Override
+    public void onRoutesAdd(Collection<Route> routes) {
+        for (Route route : routes) {
+            if (route.getEndpoint().getEndpointUri().startsWith("master:")
+                    && sourceOf(route).getEndpointUri().startsWith("kamelet:")) {
+                LOG.warn(
+                        "Route '{}' has a Kamelet behind master:, but Camel runs the source of a Kamelet on every"
+                                + " member. Put master: into the from of the Kamelet instead",
+                        route.getRouteId());
+            }
+        }
+    }
+
+    private static Endpoint sourceOf(Route route) {
+        return route.getEndpoint() instanceof DelegateEndpoint master ? master.getEndpoint() : route.getEndpoint();
+    }
+
+    /** Warns if the consumer does not deliver a message again after RedlockLeadershipPolicy has refused it. */
+    public static void checkRefusals(Route route) {
+        Endpoint source = sourceOf(route);
+        String option = null;
+        if (isOf(source, "jms") || isOf(source, "sjms")) {
+            boolean keeps = Boolean.TRUE.equals(option(source, source, "transacted"))
+                    || "CLIENT_ACKNOWLEDGE".equals(option(source, source, "acknowledgementModeName"));
+            option = keeps ? null : "transacted=true";
+        } else if (isOf(source, "kafka")) {
+            Object settings = Objects.requireNonNullElse(option(source, source, "configuration"), source);
+            option = Boolean.TRUE.equals(option(source, settings, "breakOnFirstError"))
+                    ? null
+                    : "breakOnFirstError=true";
+        }
+        if (option != null) {
+            LOG.warn(
+                    "Route '{}' can lose messages: its RedlockLeadershipPolicy refuses those that arrive after the"
+                            + " leadership has ended, and its consumer acknowledges them. Set {} on the consumer",
+                    route.getRouteId(),
+                    option);
+        }
+    }
+
+    /** Compares package names, because the component may be absent. */
+    private static boolean isOf(Endpoint endpoint, String component) {
+        return Stream.<Class<?>>iterate(endpoint.getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> type.getPackageName().equals("org.apache.camel.component." + component));
+    }
+
+    private static @Nullable Object option(Endpoint endpoint, Object bean, String name) {
+        return PluginHelper.getBeanIntrospection(endpoint.getCamelContext()).getOrElseProperty(bean, name, null, false);
+    }
+
+    /** Camel runs a Kamelet on a copy, and gives the headers of the copy to the caller after its locks have ended. */
+    static void locksEnded(Exchange exchange) {
+        String id = exchange.getFromRouteId();
+        Route route = id == null ? null : exchange.getContext().getRoute(id);
+        if (route == null || !route.getEndpoint().getEndpointUri().startsWith("kamelet://source")) {
+            return;
+        }
+        exchange.getMessage().setHeader(RedlockConstants.ACQUIRED, false);
+        exchange.getMessage().removeHeader(RedlockConstants.REMAINING);
+        if (WARNED_OF_KAMELET.add(route)) {
+            LOG.warn(
+                    "A lock that the Kamelet '{}' acquires ends with the Kamelet, and does not cover the calling route."
+                            + " Acquire it in that route or behind direct:, or use RedlockPolicy if only the Kamelet"
+                            + " needs it",
+                    id);
+        }
+    }
+
+    static void partsHoldAllPermits(Exchange part) {
+        Route route = ExchangeHelper.getRoute(part);
+        if (route != null && WARNED_OF_PERMITS.add(route)) {
+            LOG.warn(
+                    "Parallel parts with shareUnitOfWork hold all permits in route '{}', and keep them until the last"
+                            + " part has ended, so further parts time out. Add a release step after the work, use"
+                            + " RedlockPolicy with permits, or remove shareUnitOfWork",
+                    route.getRouteId());
+        }
+    }
+}

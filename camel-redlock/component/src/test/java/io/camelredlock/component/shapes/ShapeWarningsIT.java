@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.shapes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.component.fixture.OneLockContext;
+import io.camelredlock.component.fixture.TestMember;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.testkit.RedisNodes;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import org.apache.camel.Exchange;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated
+@Tag("slow")
+@Tag("camel-contract")
+class ShapeWarningsIT extends OneLockContext {
+
+    @RegisterExtension
+    static final JmsBroker BROKER = new JmsBroker();
+
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    private final PrintStream usual = System.err;
+
+    @BeforeEach
+    void captureLog() {
+        System.setErr(new PrintStream(log, true, UTF_8));
+    }
+
+    @AfterEach
+    void restoreLog() {
+        System.setErr(usual);
+    }
+
+    @Test
+    void theCallerOfAKameletLearnsThatItsLockHasEnded() throws Exception {
+        startRoutes(r -> {
+            r.routeTemplate("lock").from("kamelet:source").to("redlock:a");
+            r.from("direct:in").to("kamelet:lock");
+        });
+
+        Exchange caller = locks.send("direct:in");
+
+        assertThat(caller.getException()).isNull();
+        assertThat(caller.getMessage().getHeader(RedlockConstants.ACQUIRED)).isEqualTo(false);
+        assertThat(log.toString(UTF_8)).contains("ends with the Kamelet");
+    }
+
+    @Test
+    void partsThatKeepAllPermitsAreReported() throws Exception {
+        startRoutes(r -> r.from("direct:in")
+                .split(r.constant("1,2"))
+                .parallelProcessing()
+                .shareUnitOfWork()
+                .to("redlock:a?permits=2"));
+
+        assertThat(locks.send("direct:in").getException()).isNull();
+
+        assertThat(log.toString(UTF_8)).contains("shareUnitOfWork hold all permits");
+    }
+
+    @Test
+    void theStartNamesConsumersThatLoseWork(RedisNodes nodes) throws Exception {
+        try (TestMember member = TestMember.of(nodes, "a")) {
+            member.context.addComponent("jms", BROKER.component());
+            member.addService()
+                    .route(TestRoutes.of(r -> {
+                        r.routeTemplate("poll").from("timer:poll?delay=600000").to("kamelet:sink");
+                        r.from("master:n:kamelet:poll").routeId("source").log("polled");
+                        r.from("master:n:jms:a")
+                                .routeId("loses")
+                                .routePolicy(new RedlockLeadershipPolicy())
+                                .log("a");
+                        r.from("master:n:jms:b?transacted=true")
+                                .routeId("keeps")
+                                .routePolicy(new RedlockLeadershipPolicy())
+                                .log("b");
+                        r.from("master:n:kafka:c")
+                                .routeId("topic")
+                                .autoStartup(false)
+                                .routePolicy(new RedlockLeadershipPolicy())
+                                .log("c");
+                    }))
+                    .start();
+        }
+
+        assertThat(log.toString(UTF_8))
+                .contains("'source' has a Kamelet behind master:")
+                .containsPattern("'loses' can lose messages.*transacted=true")
+                .containsPattern("'topic' can lose messages.*breakOnFirstError=true")
+                .doesNotContain("'keeps' can lose");
+    }
+}
