@@ -28,6 +28,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A key is marked only if the effect of its work stands: in transactions, retries and batches. */
 @Tag("camel-contract")
@@ -89,6 +90,32 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
 
         assertThat(sql.queryForList("select name from item", String.class)).containsExactlyInAnyOrder("a", "b", "c");
         awaitNoLeases();
+    }
+
+    @Test
+    void theRollbackOfACallerOutsideCamelFreesTheKey() throws Exception {
+        a.start(r -> once(r).process(this::insert));
+
+        new TransactionTemplate(transactions).executeWithoutResult(transaction -> {
+            a.send("a");
+            a.send("a");
+            transaction.setRollbackOnly();
+        });
+        a.send("a");
+        a.send("a");
+
+        assertThat(sql.queryForList("select name from item", String.class)).containsExactly("a");
+    }
+
+    @Test
+    void aFullQueueLeavesTheKeyFree() throws Exception {
+        a.start(r -> once(r).to("seda:unread?size=1"));
+        assertThat(a.send("7").getException()).isNull();
+
+        assertThat(a.send("8").getException()).hasMessageContaining("full");
+
+        assertThat(a.once.contains("8")).as("done or in progress").isFalse();
+        assertThat(a.once.contains("7")).as("in progress in the queue").isTrue();
     }
 
     @Test

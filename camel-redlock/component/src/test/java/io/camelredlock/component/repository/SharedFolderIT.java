@@ -189,6 +189,23 @@ final class SharedFolderIT extends TwoOnceMembers {
                 .isEqualTo(!removeOnCommit);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void theOptionsOfTheReadLockDecideOnAFailedFile(boolean removeOnRollback, boolean async) throws Exception {
+        List<String> files = FolderSetup.deliver(folder, 0, 1);
+        String options = "&readLockIdempotentReleaseDelay=100&readLockRemoveOnRollback=" + removeOnRollback
+                + "&readLockIdempotentReleaseAsync=" + async;
+
+        startBoth(r -> r.from(uri(FILE_MOVE, options))
+                .routeId("files")
+                .setHeader(Exchange.FILE_NAME, r.constant("output.json"))
+                .process(this::failFirst)
+                .process(work));
+
+        soon().until(() -> !nodes.get(0).keys("redlock-done:orders:*").isEmpty());
+        awaitFinished(removeOnRollback ? files : List.of());
+    }
+
     @Test
     void aFailedDownloadBlocksNoFileThatIsMoved() throws Exception {
         List<String> files = FolderSetup.deliver(folder, 0, 6);
