@@ -84,23 +84,35 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
         this.repository = repository;
     }
 
-    /** Completes the claim of an exchange from a {@code file:} endpoint. Empty if this poll must skip the file. */
-    static Optional<TakenKey> take(String key, Once.Claim claim, Exchange owner, Repository repository)
-            throws InterruptedException {
-        Listing listing = new Listing(FolderOptions.of(owner.getFromEndpoint()).orElseThrow(), owner.copy());
-        if (listing.folder().get("idempotentKey") == null) {
-            return Optional.of(new FileKey(key, claim, owner, listing, null, repository)); // the key is the path
+    /**
+     * Takes the key for an exchange from a {@code file:} endpoint. Empty if this poll must skip the file.
+     *
+     * <p>The path comes first. Otherwise a member that is about to skip the file could hold its later key, just when the
+     * worker wants to take that.
+     */
+    static Optional<TakenKey> take(String key, Exchange owner, Repository repository) throws InterruptedException {
+        FolderOptions folder = FolderOptions.of(owner.getFromEndpoint()).orElseThrow();
+        Once once = repository.once();
+        if (folder.get("idempotentKey") == null) { // the key is the path
+            return once.tryBegin(key)
+                    .map(claim -> new FileKey(key, claim, owner, new Listing(folder, owner.copy()), null, repository));
         }
+        if (once.isDone(key)) {
+            return Optional.empty();
+        }
+        Listing listing = new Listing(folder, owner.copy());
         Optional<Lease> path = leasePath(listing, repository);
-        boolean isOpen = false;
+        Optional<Once.Claim> claim = Optional.empty();
         try {
-            isOpen = path.isPresent() && !isFinishedSince(listing, key, repository.once());
+            if (path.isPresent() && !isFinishedSince(listing, key, once)) {
+                claim = once.tryBegin(key);
+            }
+            return claim.map(begun -> new FileKey(key, begun, owner, listing, path.orElseThrow(), repository));
         } finally {
-            if (!isOpen) {
+            if (claim.isEmpty()) {
                 path.ifPresent(Lease::releaseAsync);
             }
         }
-        return isOpen ? Optional.of(new FileKey(key, claim, owner, listing, path.get(), repository)) : Optional.empty();
     }
 
     private static long sizeOf(Exchange exchange) {

@@ -82,7 +82,7 @@ public final class RepositoryKeys {
             return false;
         }
         MessageKey own = new MessageKey(key, claim.get(), exchange);
-        keep(own, claim.get().lease(), exchange);
+        keep(own, exchange);
         // Other callers remove a failed key themselves, or want it to count as done.
         block.ifPresentOrElse(steps -> own.begin(exchange, steps, endings), () -> own.begin(exchange, false, endings));
         return true;
@@ -122,8 +122,7 @@ public final class RepositoryKeys {
     /** Never throws: after an exception, Camel would not remove the other keys of the same listing. */
     public boolean tryAdd(@Nullable Exchange exchange, String key) {
         try {
-            Optional<Once.Claim> claim = isInProgress(key) ? Optional.empty() : once().tryBegin(key);
-            boolean added = claim.isPresent() && keepPolled(key, claim.get(), exchange);
+            boolean added = !isInProgress(key) && takePolled(key, exchange);
             pollsFail.set(false);
             return added;
         } catch (InterruptedException interrupted) {
@@ -137,30 +136,25 @@ public final class RepositoryKeys {
         }
     }
 
-    private boolean keepPolled(String key, Once.Claim claim, @Nullable Exchange owner) throws InterruptedException {
-        if (owner == null) {
-            keep(new TakenKey(key, claim, null), claim.lease(), null);
-            return true;
-        }
-        if (!FolderOptions.hasLocalFile(owner)) {
-            MessageKey own = new MessageKey(key, claim, owner);
-            keep(own, claim.lease(), owner);
-            own.begin(owner, true, endings);
-            return true;
-        }
-        Optional<TakenKey> file = Optional.empty();
-        try {
-            file = FileKey.take(key, claim, owner, new FileKey.Repository(settings, engine.get(), endings));
-            file.ifPresent(own -> keep(own, claim.lease(), owner));
+    private boolean takePolled(String key, @Nullable Exchange owner) throws InterruptedException {
+        if (owner != null && FolderOptions.hasLocalFile(owner)) {
+            Optional<TakenKey> file = FileKey.take(key, owner, new FileKey.Repository(settings, engine.get(), endings));
+            file.ifPresent(own -> keep(own, owner));
             return file.isPresent();
-        } finally {
-            if (file.isEmpty()) {
-                claim.close();
-            }
         }
+        Optional<Once.Claim> claim = once().tryBegin(key);
+        if (claim.isPresent() && owner != null) {
+            MessageKey own = new MessageKey(key, claim.get(), owner);
+            keep(own, owner);
+            own.begin(owner, true, endings);
+        } else if (claim.isPresent()) {
+            keep(new TakenKey(key, claim.get(), null), null);
+        }
+        return claim.isPresent();
     }
 
-    private void keep(TakenKey own, Lease lease, @Nullable Exchange owner) {
+    private void keep(TakenKey own, @Nullable Exchange owner) {
+        Lease lease = own.lease();
         synchronized (this) {
             List<TakenKey> ofKey = taken.computeIfAbsent(own.key(), first -> new ArrayList<>(1));
             ofKey.removeIf(lost -> lost.isOwnedBy(owner));

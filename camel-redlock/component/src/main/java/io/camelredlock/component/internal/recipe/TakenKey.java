@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.recipe;
 
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.recipes.Once;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.SynchronizationAdapter;
@@ -35,6 +36,10 @@ class TakenKey extends SynchronizationAdapter {
 
     final String key() {
         return key;
+    }
+
+    final Lease lease() {
+        return claim.lease();
     }
 
     final boolean isHeld() {
