@@ -65,6 +65,7 @@ final class ShortWaitsBesideReleaseIT {
         awaitUptimeBeyondAnyWait(server);
         long beforeFirstMember = System.currentTimeMillis();
 
+        deployment.current(SHARED).close(); // Only a member on the port of the server itself dates its marker.
         Pair pair = new Pair(deployment);
 
         String marker = server.get("redlock-node:marker").orElseThrow();
