@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.monitoring;
 
-
 import static io.camelredlock.component.fixture.TestMember.SOON;
 import static io.camelredlock.component.fixture.TestMember.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
