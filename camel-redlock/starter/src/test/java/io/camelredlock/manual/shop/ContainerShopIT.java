@@ -18,11 +18,11 @@ import org.testcontainers.containers.GenericContainer;
 
 /** The manual's test with Testcontainers. */
 @Tag("slow")
+@Tag("scenario")
 @EnabledIf(value = "io.camelredlock.manual.shop.LocalImage#hasEngine", disabledReason = "no container engine")
 @Import(LocalImage.class)
 @SpringBootTest(properties = {"camel.cluster.redlock.enabled=true", "camel.cluster.redlock.takeover=classic"})
 @DirtiesContext
-@Tag("scenario")
 class ContainerShopIT {
 
     @TestConfiguration(proxyBeanMethods = false)
