@@ -111,7 +111,7 @@ final class TickStepIT extends TwoTickingContexts {
     @Test
     void aReplacedTickThatAnotherMemberRunsDoesNotCountAsDropped() throws Exception {
         startBoth(r -> r.from("direct:tick").to(step).process(longWork()));
-        fire(first, 1_000);
+        CompletableFuture<Exchange> running = fire(first, 1_000);
         soon().until(() -> work.has("1000 begins"));
         CompletableFuture<Exchange> same = fire(second, 1_000);
         awaitWaiter(second);
@@ -120,6 +120,7 @@ final class TickStepIT extends TwoTickingContexts {
 
         workMayEnd.countDown();
 
+        ended(running);
         ended(next);
         assertThat(work.entries()).containsExactly("1000 begins", "1000 ends", "2000 begins", "2000 ends");
         assertThat(count(first, TICK_DROPPED) + count(second, TICK_DROPPED)).isZero();

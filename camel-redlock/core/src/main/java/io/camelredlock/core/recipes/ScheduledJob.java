@@ -137,6 +137,7 @@ public final class ScheduledJob implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures compare by identity
     private void run(CompletableFuture<Optional<JobRun>> begun, Executor threads, Task task) {
         waitingTurns.add(begun);
         begun.whenComplete((turn, failure) -> waitingTurns.remove(begun))

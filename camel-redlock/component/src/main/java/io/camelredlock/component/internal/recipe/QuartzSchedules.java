@@ -96,7 +96,8 @@ final class QuartzSchedules {
     /** Whether the route has left the fire time as Quartz set it. */
     static boolean hasItsOwnTime(Message message, long time) {
         return message.getHeader("trigger") instanceof Trigger trigger
-                && new Date(time).equals(trigger.getPreviousFireTime());
+                && trigger.getPreviousFireTime() != null
+                && trigger.getPreviousFireTime().getTime() == time;
     }
 
     /** Quartz starts a job by hand with a trigger that fires once. */

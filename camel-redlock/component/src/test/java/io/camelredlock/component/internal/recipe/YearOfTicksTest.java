@@ -55,7 +55,7 @@ final class YearOfTicksTest {
             var spring = org.springframework.scheduling.support.CronExpression.parse(cron);
             UnaryOperator<Instant> next =
                     after -> spring.next(after.atZone(ZoneId.of(zone))).toInstant();
-            Schedule ofSpring = Schedule.of(next::apply);
+            Schedule ofSpring = Schedule.of(next);
             // Spring computes the next firing from the end of the job, and names 01:00 twice on Lord Howe Island.
             runYear(
                     ofSpring,
