@@ -48,6 +48,10 @@ final class ManagedLocksIT {
         Map<String, Object> list(int limit);
 
         String free(String name, String grant);
+
+        List<Map<String, Object>> getJobs();
+
+        String runAgain(String name);
     }
 
     private static final String ODD_NAME = "order/\"7\"\n<script>";
@@ -85,6 +89,20 @@ final class ManagedLocksIT {
     void stopContext() {
         hanging.release(10);
         context.stop();
+    }
+
+    @Test
+    void showsAJobAndRunsItsLatestTick() throws Exception {
+        RouteBuilder.addRoutes(
+                context,
+                routes -> routes.from("quartz:report?cron=0+0+0+1+1+?").to("redlock:report?operation=oncePerTick"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> !locks.getJobs().isEmpty());
+
+        String answer = locks.runAgain("report");
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> "succeeded".equals(locks.getJobs().get(0).get("outcome")));
+        assertThat(answer).contains("tick " + locks.getJobs().get(0).get("finished"));
     }
 
     @Test
