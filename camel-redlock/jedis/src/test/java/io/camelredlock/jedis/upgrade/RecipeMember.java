@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 
 /** A member that uses the marks and permits of 0.3.0. It has the arguments of a {@link PortableMember}, and answers as that does. */
 final class RecipeMember {
@@ -41,7 +42,7 @@ final class RecipeMember {
     private Object answer(String[] words) throws Exception {
         return switch (words[0]) {
             case "run" -> once.run(words[1], (lease, signal) -> "ran").orElse("skipped");
-            case "begin" -> (claim = once.begin(words[1])).isPresent();
+            case "begin" -> begin(words[1]);
             case "tryBegin" -> once.tryBegin(words[1]).isPresent();
             case "finish" -> claim.orElseThrow().finish();
             case "forget" -> once.forget(words[1]);
@@ -52,6 +53,11 @@ final class RecipeMember {
             case "return" -> held.pop().release();
             default -> throw new IllegalArgumentException("unknown command " + words[0]);
         };
+    }
+
+    private boolean begin(String key) throws InterruptedException, TimeoutException {
+        claim = once.begin(key);
+        return claim.isPresent();
     }
 
     private boolean clear() {
