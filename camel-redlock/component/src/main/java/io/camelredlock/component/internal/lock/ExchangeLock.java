@@ -50,6 +50,7 @@ final class ExchangeLock {
     private volatile Function<Exchange, String> holder = asking -> "an exchange of this context";
     private volatile Predicate<Exchange> owner = asking -> false;
     private volatile @Nullable String routeId;
+    private volatile boolean ofCompletion;
     private volatile boolean lossReported;
     private volatile boolean ended;
     private volatile boolean abandoned;
@@ -112,6 +113,15 @@ final class ExchangeLock {
     /** Also true for the other parts of a shared unit of work. */
     boolean isOwnedBy(Exchange exchange) {
         return owner.test(exchange);
+    }
+
+    void acquiredInCompletion() {
+        ofCompletion = true;
+    }
+
+    /** Whether a step of onCompletion has acquired the lock. */
+    boolean isOfCompletion() {
+        return ofCompletion;
     }
 
     Optional<String> route() {

@@ -48,6 +48,9 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
         if (!lock.isManual()) {
             lock.entries().enter(LockEntry.of(exchange));
         }
+        if (GuardedStep.isInCompletion(exchange)) {
+            lock.acquiredInCompletion();
+        }
         String route = LockEntry.of(exchange).routeId();
         ExchangeLocks kept = keep(lock, exchange);
         lock.heldBy(kept::describe, kept::isOwnedBy, route.isEmpty() ? exchange.getFromRouteId() : route);

@@ -40,7 +40,8 @@ final class GuardedStep extends DelegateAsyncProcessor {
             return super.process(exchange, callback);
         }
 
-        Optional<LeaseLostException> lost = isInHandler(exchange) ? Optional.empty() : loss(exchange);
+        Optional<LeaseLostException> lost =
+                exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT) != null ? Optional.empty() : loss(exchange);
         if (lost.isEmpty()) {
             warnOfCopy(exchange);
             LockTransfer transfer = ExchangeLocks.beforeStep(exchange);
@@ -62,8 +63,11 @@ final class GuardedStep extends DelegateAsyncProcessor {
      * handler; its other marks also remain after a redelivery.
      */
     static boolean isInHandler(Exchange exchange) {
-        return exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT) != null
-                || exchange.getProperty(ExchangePropertyKey.ON_COMPLETION) != null;
+        return exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT) != null || isInCompletion(exchange);
+    }
+
+    static boolean isInCompletion(Exchange exchange) {
+        return exchange.getProperty(ExchangePropertyKey.ON_COMPLETION) != null;
     }
 
     /** Reports each loss once, and again if Camel redelivers the step that reported it. */
@@ -72,7 +76,9 @@ final class GuardedStep extends DelegateAsyncProcessor {
                 exchange.getProperty(REPORTED) instanceof ReportedLosses before ? before : ReportedLosses.NOTHING;
         boolean again = reported.by() == this && exchange.getMessage().getHeader(Exchange.REDELIVERED) != null;
         for (ExchangeLock lock : ExchangeLocks.all(exchange)) {
-            Optional<LeaseLostException> loss = lock.loss();
+            // The steps of onCompletion must run even if the route has lost a lock, unless they acquired it themselves.
+            boolean counts = lock.isOfCompletion() || !isInCompletion(exchange);
+            Optional<LeaseLostException> loss = counts ? lock.loss() : Optional.empty();
             if (loss.isPresent() && (again || !reported.held().contains(lock))) {
                 exchange.setProperty(REPORTED, reported.and(lock, this));
                 return loss;

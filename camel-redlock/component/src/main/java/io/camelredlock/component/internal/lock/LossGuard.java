@@ -13,7 +13,7 @@ import org.apache.camel.spi.InterceptStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the locks of an exchange before every step, except in onException and onCompletion. A listener cannot do this,
+ * Checks the locks of an exchange before every step, except in onException. A listener cannot do this,
  * because it would change an exchange that another thread is processing. Thread-safe.
  */
 public final class LossGuard implements InterceptStrategy {
@@ -55,6 +55,6 @@ public final class LossGuard implements InterceptStrategy {
     private static boolean isForFailures(NamedNode definition) {
         return Stream.iterate(definition, Objects::nonNull, NamedNode::getParent)
                 .map(NamedNode::getShortName)
-                .anyMatch(kind -> "onException".equals(kind) || "onCompletion".equals(kind));
+                .anyMatch("onException"::equals);
     }
 }
