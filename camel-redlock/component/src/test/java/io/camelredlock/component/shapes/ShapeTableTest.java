@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.shapes;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Generates the manual's table from the matrix. If it is out of date, the test rewrites it and fails once. */
+class ShapeTableTest {
+
+    private static final Path PAGE = Path.of("../../src-docs/route-shapes.md");
+    private static final String MARK = "<!-- generated: shapes -->\n";
+
+    @Test
+    void theTableIsUpToDate() throws IOException {
+        String before = Files.readString(PAGE);
+        assertThat(before).contains(MARK);
+        String after = before.substring(0, before.indexOf(MARK)) + MARK + table();
+        if (!after.equals(before)) {
+            Files.writeString(PAGE, after);
+        }
+        assertThat(after)
+                .withFailMessage("%s is now regenerated: commit it", PAGE)
+                .isEqualTo(before);
+    }
+
+    private static String table() {
+        String head =
+                Stream.of(Feature.values()).map(feature -> feature.title).collect(joining(" | ", "| shape | ", " |\n"));
+        return head + "| --- ".repeat(Feature.values().length + 1) + "|\n"
+                + Stream.of(Shape.values()).map(ShapeTableTest::row).collect(joining());
+    }
+
+    private static String row(Shape shape) {
+        return Stream.of(Feature.values())
+                .map(feature -> cell(feature, shape))
+                .collect(joining(" | ", "| " + shape.title + " | ", " |\n"));
+    }
+
+    private static String cell(Feature feature, Shape shape) {
+        List<String> open = ShapeCase.all().stream()
+                .filter(one -> one.feature() == feature && one.shape() == shape && one.isOpen())
+                .map(one -> (one.inside() ? "inside, " : "around, ")
+                        + one.ending().name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                .toList();
+        String usual = shape.escapes(feature) ? "inside only" : "holds";
+        return open.isEmpty() ? usual : "**open:** " + String.join("; ", open);
+    }
+}
