@@ -76,7 +76,7 @@ public final class HouseRules {
             .that()
             .haveNameNotMatching("io\\.camelredlock\\.core\\.internal\\.time\\.(SystemTicker|BootClock.*)")
             .and()
-            .haveNameNotMatching("io\\.camelredlock\\.component\\..*\\.(Balancer|LeadershipHistory|MasterDrain)")
+            .haveNameNotMatching("io\\.camelredlock\\.component\\..*\\.LeadershipHistory")
             .should()
             .accessTargetWhere(readsAClock())
             .allowEmptyShould(true);
