@@ -37,6 +37,7 @@ public final class Benchmarks {
             "EventCosts",
             "Namespaces",
             "Spreading",
+            "PartitionCosts",
             "LeaseQuestions",
             "RouteSteps",
             "ManyKeys",

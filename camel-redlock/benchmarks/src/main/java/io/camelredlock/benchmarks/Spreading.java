@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.component.RedlockClusterEvent;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.camel.CamelContext;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.spi.CamelEvent;
+import org.apache.camel.support.EventNotifierSupport;
 
 /**
  * Members with {@code balance=true}, in one JVM, with default options and one Redis. One member leads everything, and
@@ -38,6 +42,7 @@ final class Spreading {
         }
     }
 
+    private final LongAdder expired = new LongAdder();
     private final Size size;
     private final RedisNodes redis;
     private final List<Member> members = new ArrayList<>();
@@ -68,7 +73,8 @@ final class Spreading {
                 .with("members", size.members())
                 .with("namespaces", size.namespaces())
                 .with("balance", Boolean.toString(size.balance()))
-                .with("settledAfterLastStartMs", settle());
+                .with("settledAfterLastStartMs", settle())
+                .with("expiredLeases", expired.sum());
         pause(Duration.ofSeconds(2)); // until the members have told each other what they lead
 
         Usage before = Usage.now(redis);
@@ -93,6 +99,15 @@ final class Spreading {
         service.setNodes(redis.addresses());
         service.setBalance(size.balance());
         context.addService(service);
+        context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {
+            @Override
+            public void notify(CamelEvent event) {
+                if (event instanceof RedlockClusterEvent change
+                        && change.getDetail().startsWith("EXPIRED")) {
+                    expired.increment();
+                }
+            }
+        });
         List<CamelClusterView> views = new ArrayList<>();
         for (int number = 0; number < size.namespaces(); number++) {
             views.add(service.getView("namespace-" + number));

@@ -30,7 +30,7 @@ public final class RedlockClusterView extends AbstractCamelClusterView implement
     RedlockClusterView(CamelClusterService service, String namespace, LocalMember member) {
         super(service, namespace);
         this.member = member;
-        this.election = new NamespaceElection(this, getInternalLock(), member);
+        this.election = new NamespaceElection(this, member);
     }
 
     /** Returns the leader, if this member knows of one. */

@@ -2,6 +2,7 @@
 package io.camelredlock.component.balance;
 
 import static io.camelredlock.component.Internals.electionOf;
+import static io.camelredlock.component.Internals.viewsOf;
 import static io.camelredlock.component.fixture.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,9 +10,17 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.fixture.TwoMembers;
+import io.camelredlock.component.internal.balance.MoveReadiness;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
+import java.util.List;
+import java.util.Map;
 import org.apache.camel.Processor;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which namespace moves when a member joins. */
 @Tag("slow")
@@ -30,12 +39,16 @@ final class MovesIT extends TwoMembers {
         TestMember.awaitLeader(b.peek("export"));
     }
 
-    @Test
-    void aMoveThatDoesNotDrainIsCalledOffAndTriedAgain() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMoveThatDoesNotDrainIsCalledOffAndTriedAgain(boolean master) throws Exception {
         a.context.getShutdownStrategy().setTimeout(1);
         a.service.setBalance(true);
         a.service.setWeight(0);
-        a.route(TestRoutes.of(r -> r.from("master:orders:timer:work?delay=0&repeatCount=1")
+        a.route(TestRoutes.of(r -> (master
+                                ? r.from("master:orders:timer:work?delay=0&period=20")
+                                : r.from("timer:work?delay=0&period=20")
+                                        .routePolicy(ClusteredRoutePolicy.forNamespace("orders")))
                         .process(journal.workUntil(workMayEnd, "a"))
                         .process(journal.step("next step"))))
                 .start();
@@ -43,13 +56,52 @@ final class MovesIT extends TwoMembers {
         b.service.setBalance(true);
         b.route(ticking("b")).start();
 
-        await("gained, given up and kept")
-                .atMost(SOON.multipliedBy(2))
-                .until(() -> electionOf(a.peek("orders")).report().transitions() >= 3);
+        await().atMost(SOON.multipliedBy(2))
+                .until(() -> electionOf(a.peek("orders")).readiness() == MoveReadiness.NOT_YET);
+        assertThat(electionOf(a.peek("orders")).report().transitions())
+                .as("the term goes on")
+                .isOne();
         workMayEnd.countDown();
 
         await().atMost(SOON.multipliedBy(3)).until(() -> journal.has("b"));
         assertThat(journal.entries()).startsWith("a begins", "a ends", "next step");
+        assertThat(electionOf(a.peek("orders")).report().lastLoss()).isEqualTo("given up in order, for balance");
+    }
+
+    @Test
+    void aStandbyHandsOverToAMemberWithOtherNamespaces() throws Exception {
+        List<String> common = List.of("part 1", "part 2", "part 3");
+        a.service.setBalance(true);
+        a.service.setWeight(0);
+        b.service.setBalance(true);
+        for (String namespace : common) {
+            a.addService().view(namespace);
+            b.addService().view(namespace);
+        }
+        a.view("old");
+        b.view("new");
+        a.start();
+        await().atMost(SOON).until(() -> common.stream().allMatch(a.service::isLeader));
+
+        b.start();
+
+        await().atMost(SOON.multipliedBy(3)).until(() -> common.stream().allMatch(b.service::isLeader));
+        assertThat(a.service.isLeader("old")).isTrue();
+    }
+
+    @Test
+    void anOutageChangesNoShare(RedisNodes nodes) throws Exception {
+        balancing(a, journal.step("a")).start();
+        balancing(b, journal.step("b")).start();
+        Map<String, Integer> even = Map.of(a.id(), 1, b.id(), 1);
+        await().atMost(SOON).until(() -> viewsOf(a.service).report().shares().equals(even));
+
+        nodes.forEach(RedisNode::kill);
+
+        await().during(TestMember.TTL.plusSeconds(1))
+                .atMost(SOON.multipliedBy(2))
+                .until(() -> !a.service.redlock().hasQuorum());
+        assertThat(viewsOf(a.service).report().shares()).isEqualTo(even);
     }
 
     private static TestMember balancing(TestMember member, Processor billing) throws Exception {

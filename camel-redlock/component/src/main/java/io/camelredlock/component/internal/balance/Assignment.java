@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
-import java.util.Optional;
-
-/**
- * The role of a member in the election of one namespace.
- *
- * @param leader the member of the group that says it leads. While there is one, this member sends nothing for the
- *     namespace.
- */
-public record Assignment(boolean competes, Optional<String> leader) {
-
-    public static final Assignment COMPETE = new Assignment(true, Optional.empty());
-    public static final Assignment OBSERVE = new Assignment(false, Optional.empty());
+/** What the balancer wants this member to do in one namespace. */
+public enum Assignment {
+    COMPETE,
+    /** Finish the work and hand the leadership over. */
+    HAND_OVER,
+    OBSERVE,
+    /** Send nothing, because another member of the group leads or is about to. */
+    REST
 }

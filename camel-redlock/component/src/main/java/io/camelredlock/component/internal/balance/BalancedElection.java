@@ -22,9 +22,9 @@ public interface BalancedElection {
     /** The leader according to the election itself; empty while the member relies on its group for that. */
     Optional<String> observedLeader();
 
-    /** Has no effect while this member leads. */
-    void assign(Assignment assignment);
+    /** How ready the namespace is to move, if this member leads it. */
+    MoveReadiness readiness();
 
-    /** Releases the leadership once the work has drained, and observes from then on. */
-    void giveUp();
+    /** The claimant is the member of the group that says it leads. */
+    void assign(Assignment assignment, Optional<String> claimant);
 }

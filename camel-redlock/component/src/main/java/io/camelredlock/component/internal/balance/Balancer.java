@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.balance;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters;
-import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
@@ -12,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -30,7 +28,7 @@ public final class Balancer {
     private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
     private static final Duration PERIOD = Duration.ofMillis(250);
 
-    /** Each election reports its own changes. A plan for each of them would keep the timer thread from extending leases. */
+    /** Many elections change at once, so plan once for all. */
     private static final Duration GATHERING = Duration.ofMillis(50);
 
     private static final int MAX_WEIGHT = 1_000;
@@ -45,6 +43,9 @@ public final class Balancer {
     private @Nullable Group group;
     private Planner planner;
     private long version;
+    private long sharesSinceNanos;
+    private List<Integer> loggedShare = List.of();
+    private boolean handsOver;
     private boolean stuck;
 
     /** The collection is a live view of the member's elections. */
@@ -99,14 +100,16 @@ public final class Balancer {
         }
         long now = engine.redlock().ticker().nanos();
         boolean wasRead = current.isRead();
-        Situation situation = situation(elections, current.others());
+        Situation situation = situation(elections, current);
         current.publish(new GroupEntry(situation.self(), ++version), now);
         if (wasRead && current.isRead()) {
-            Set<String> busy = NamespaceRoutes.busyNamespaces(context);
-            Planner.Step step = planner.next(
-                    situation, at -> busy.contains(elections.get(at).namespace()), now);
+            current.requests().ask(situation, current.namespaces());
+            if (NewHolders.mustWait(engine.redlock())) {
+                planner.postpone(now); // a namespace that moved now would be without a leader until the wait ends
+            }
+            Planner.Step step = planner.next(situation, at -> elections.get(at).readiness(), now);
             if (engine.redlock().hasQuorum()) { // without one, the others only seem to have left
-                report(step, elections);
+                report(step, elections.size(), now);
             }
             apply(step, situation.claims(), elections);
         }
@@ -121,13 +124,13 @@ public final class Balancer {
             planner = new Planner(engine.redlock().options().ttl());
         }
         if (group == null && !namespaces.isEmpty()) {
-            group = new Group(engine.redlock(), namespaces, this::wake);
+            group = new Group(engine.redlock(), namespaces, weight == 0, this::wake);
             namespaces.forEach(namespace -> engine.counters().prepare(namespace, Counters.Event.MOVE));
         }
         return group;
     }
 
-    private Situation situation(List<? extends BalancedElection> elections, List<Peer> others) {
+    private Situation situation(List<? extends BalancedElection> elections, Group current) {
         boolean able = context.isStarted() && engine.redlock().hasQuorum();
         Peer self = new Peer(
                 engine.memberId(),
@@ -137,7 +140,13 @@ public final class Balancer {
         Map<Integer, String> observed = new HashMap<>();
         IntStream.range(0, elections.size())
                 .forEach(at -> elections.get(at).observedLeader().ifPresent(leader -> observed.put(at, leader)));
-        return new Situation(elections.size(), self, others, observed, where(elections, BalancedElection::isDraining));
+        return new Situation(
+                elections.size(),
+                self,
+                current.others(),
+                observed,
+                where(elections, BalancedElection::isDraining),
+                current.requests().wanted(current.namespaces()));
     }
 
     private static BitSet where(List<? extends BalancedElection> elections, Predicate<BalancedElection> test) {
@@ -148,33 +157,38 @@ public final class Balancer {
 
     private void apply(Planner.Step step, Map<Integer, String> claims, List<? extends BalancedElection> elections) {
         for (int at = 0; at < elections.size(); at++) {
-            BalancedElection election = elections.get(at);
+            Optional<String> claimant = Optional.ofNullable(claims.get(at));
+            Assignment assignment = claimant.isEmpty() && step.watch().get(at) ? Assignment.OBSERVE : Assignment.REST;
             if (step.giveUp().get(at)) {
-                election.giveUp();
-                engine.counters().count(Counters.Event.MOVE, election.namespace());
+                assignment = Assignment.HAND_OVER;
             } else if (step.compete().get(at)) {
-                election.assign(Assignment.COMPETE);
-            } else {
-                election.assign(new Assignment(false, Optional.ofNullable(claims.get(at))));
+                assignment = Assignment.COMPETE;
             }
+            elections.get(at).assign(assignment, claimant);
         }
     }
 
-    private void report(Planner.Step step, List<? extends BalancedElection> elections) {
-        Map<String, Integer> before = shares;
-        shares = step.shares();
-        if (before.size() != step.shares().size() || before.getOrDefault(engine.memberId(), 0) != ownShare()) {
+    /** Logs a share only when it has lasted, because members come back from an outage one by one. */
+    private void report(Planner.Step step, int namespaces, long nowNanos) {
+        if (!step.shares().equals(shares)) {
+            shares = step.shares();
+            sharesSinceNanos = nowNanos;
+        }
+        List<Integer> share = List.of(shares.size(), ownShare(), namespaces);
+        if (!share.equals(loggedShare)
+                && nowNanos - sharesSinceNanos
+                        >= engine.redlock().options().ttl().toNanos() / 2) {
+            loggedShare = share;
             LOG.info(
                     "Balancing in a group of {}: this member's share is {} of {} namespaces",
-                    step.shares().size(),
+                    shares.size(),
                     ownShare(),
-                    elections.size());
+                    namespaces);
         }
-        if (!step.giveUp().isEmpty()) {
-            LOG.info(
-                    "This member leads more than its share and hands over {} of its namespaces",
-                    step.giveUp().cardinality());
+        if (!handsOver && !step.giveUp().isEmpty()) {
+            LOG.info("This member leads more than its share and hands over {} of its namespaces", step.surplus());
         }
+        handsOver = !step.giveUp().isEmpty() || (handsOver && step.surplus() > 0);
         if (step.stuck() && !stuck) {
             LOG.warn(
                     "No member took the namespaces that this member handed over, so it keeps its surplus until a member"

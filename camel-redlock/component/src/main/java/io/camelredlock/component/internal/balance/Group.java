@@ -26,13 +26,15 @@ final class Group {
     private final List<String> namespaces;
     private final String self;
     private final Membership list;
+    private final StandbyRequests requests;
     private final Runnable changed;
     private CompletableFuture<Void> read = new CompletableFuture<>();
     private @Nullable Peer published;
     private long publishedNanos;
 
     /** The namespaces are sorted. */
-    Group(Redlock engine, List<String> namespaces, Runnable changed) {
+    Group(Redlock engine, List<String> namespaces, boolean isStandby, Runnable changed) {
+        this.requests = new StandbyRequests(engine, isStandby, changed);
         this.namespaces = namespaces;
         this.self = engine.options().memberId();
         this.changed = changed;
@@ -52,7 +54,7 @@ final class Group {
     /** Joins the group or updates this member's entry. The version must rise with each call. */
     void publish(GroupEntry entry, long nowNanos) {
         Peer peer = entry.peer();
-        boolean newTerms = published == null || !published.terms().equals(peer.terms());
+        boolean newTerms = published == null || !published.withoutLeads().equals(peer.withoutLeads());
         if (newTerms || (!peer.equals(published) && nowNanos - publishedNanos >= SHORTEST_PAUSE.toNanos())) {
             published = peer;
             publishedNanos = nowNanos;
@@ -83,7 +85,12 @@ final class Group {
                 .toList();
     }
 
+    StandbyRequests requests() {
+        return requests;
+    }
+
     void leave() {
+        requests.leave();
         list.unwatch(changed);
         list.leave();
     }

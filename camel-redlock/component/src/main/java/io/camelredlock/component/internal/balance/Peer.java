@@ -16,7 +16,7 @@ record Peer(String id, int weight, BitSet leads, BitSet declines) {
     }
 
     /** Returns what stays the same while namespaces move. */
-    Peer terms() {
+    Peer withoutLeads() {
         return new Peer(id, weight, new BitSet(), declines);
     }
 }

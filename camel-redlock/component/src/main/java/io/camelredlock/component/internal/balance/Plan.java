@@ -41,6 +41,12 @@ record Plan(Map<String, Integer> shares, BitSet leaderless, BitSet take, BitSet 
                     take.set(namespace, taker.id().equals(self.id()));
                 }));
 
+        take.andNot(situation.wanted());
+        if (self.leads().intersects(situation.wanted())) {
+            BitSet wanted = (BitSet) situation.wanted().clone();
+            wanted.and(self.leads());
+            return new Plan(shares, leaderless, take, wanted, wanted.cardinality());
+        }
         List<Peer> lacking =
                 members.stream().filter(member -> room.applyAsInt(member) > 0).toList();
         BitSet offers = new BitSet();

@@ -3,13 +3,12 @@ package io.camelredlock.component.internal.balance;
 
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 
 /** Decides when one member acts on its {@link Plan}. The caller supplies the time. Not thread-safe. */
 final class Planner {
@@ -18,12 +17,18 @@ final class Planner {
      * The member's next step.
      *
      * @param compete the namespaces that it keeps or competes for
+     * @param giveUp the namespaces that should be moving now
+     * @param watch the namespaces whose holder it must find out itself
+     * @param surplus how many namespaces it should hand over in all
      * @param stuck whether it keeps its surplus, because nobody took what it gave up
      */
-    record Step(Map<String, Integer> shares, BitSet compete, BitSet giveUp, boolean stuck) {}
+    record Step(Map<String, Integer> shares, BitSet compete, BitSet giveUp, BitSet watch, int surplus, boolean stuck) {}
 
     /** One failed move may only mean that the taker heard of it late. */
     private static final int MOVE_ATTEMPTS = 2;
+
+    /** A burst of moves would delay extensions. A member moves an eighth of the namespaces at once, or this many if that is more. */
+    private static final int MOVES_AT_ONCE = 16;
 
     private final long ttlNanos;
     private final Map<Integer, Long> leaderlessSince = new HashMap<>();
@@ -32,48 +37,66 @@ final class Planner {
     private List<Peer> group = List.of();
     private long calmSince;
     private int failedMoves;
+    private boolean wasWanted;
 
     Planner(Duration ttl) {
         this.ttlNanos = ttl.toNanos();
     }
 
-    /** Idle namespaces move before those for which {@code isBusy} holds. */
-    Step next(Situation situation, IntPredicate isBusy, long nowNanos) {
+    Step next(Situation situation, IntFunction<MoveReadiness> readiness, long nowNanos) {
         noteChanges(situation, nowNanos);
         Plan plan = Plan.of(situation);
-        BitSet overdue = overdue(plan.leaderless(), nowNanos);
-        moving.stream()
-                .filter(namespace -> !plan.leaderless().get(namespace)
-                        && !situation.draining().get(namespace))
-                .boxed()
-                .toList()
-                .forEach(moving::clear);
+        leaderlessSince.keySet().removeIf(namespace -> !plan.leaderless().get(namespace));
+        BitSet overdue = leaderlessFor(ttlNanos / 2, plan, nowNanos); // every member competes for these
+        BitSet underWay = (BitSet) plan.leaderless().clone();
+        underWay.or(situation.draining());
+        moving.and(underWay);
         if (moving.intersects(overdue)) {
             failedMoves++;
             moving.clear();
         }
         boolean stuck = failedMoves >= MOVE_ATTEMPTS;
-
-        BitSet giveUp = new BitSet();
-        if (!stuck && plan.surplus() > 0 && nowNanos - calmSince >= ttlNanos) {
-            // The oldest go first, so that a namespace from which another member has just resigned stays here.
-            oldestFirst.stream()
-                    .filter(plan.offers()::get)
-                    .sorted(Comparator.comparing(isBusy::test))
-                    .limit(plan.surplus())
-                    .forEach(giveUp::set);
-            moving.or(giveUp);
-        }
+        int room = Math.max(MOVES_AT_ONCE, situation.namespaces() / 8) - moving.cardinality();
+        MoveReadiness leastReady =
+                !stuck && nowNanos - calmSince >= ttlNanos ? MoveReadiness.BUSY : MoveReadiness.MOVING;
+        BitSet giveUp = choose(Math.min(room, plan.surplus()), plan.offers(), readiness, leastReady);
+        moving.or(giveUp);
         BitSet compete = new BitSet();
         List.of(situation.self().leads(), plan.take(), overdue).forEach(compete::or);
         compete.andNot(giveUp);
-        return new Step(plan.shares(), compete, giveUp, stuck);
+        // At first only the taker and the giver watch. The others join in time to find a holder outside the group.
+        BitSet watch = leaderlessFor(ttlNanos / 4, plan, nowNanos);
+        watch.or(moving);
+        situation.observed().keySet().forEach(watch::set);
+        return new Step(plan.shares(), compete, giveUp, watch, plan.surplus(), stuck);
+    }
+
+    /** Begins no move until the group has been calm for one more ttl. */
+    void postpone(long nowNanos) {
+        calmSince = nowNanos;
+    }
+
+    /** Among equally ready namespaces the oldest go first, so that one from which another member has just resigned stays. */
+    private BitSet choose(int count, BitSet offers, IntFunction<MoveReadiness> readiness, MoveReadiness leastReady) {
+        BitSet chosen = new BitSet();
+        if (count > 0) {
+            oldestFirst.stream()
+                    .filter(offers::get)
+                    .map(namespace -> Map.entry(namespace, readiness.apply(namespace)))
+                    .filter(offer -> offer.getValue().compareTo(leastReady) <= 0)
+                    .sorted(Map.Entry.comparingByValue())
+                    .limit(count)
+                    .forEach(offer -> chosen.set(offer.getKey()));
+        }
+        return chosen;
     }
 
     /** A change of the group or a gain postpones all moves, so that members that start together cause one wave. */
     private void noteChanges(Situation situation, long nowNanos) {
-        List<Peer> terms = situation.members().stream().map(Peer::terms).toList();
-        if (!terms.equals(group)) {
+        List<Peer> terms = situation.members().stream().map(Peer::withoutLeads).toList();
+        boolean isNewRequest = !wasWanted && !situation.wanted().isEmpty();
+        wasWanted = !situation.wanted().isEmpty();
+        if (!terms.equals(group) || isNewRequest) {
             group = terms;
             calmSince = nowNanos;
             failedMoves = 0;
@@ -86,14 +109,11 @@ final class Planner {
         }
     }
 
-    /** The namespaces whose taker has had half a ttl. Every member competes for them. */
-    private BitSet overdue(BitSet leaderless, long nowNanos) {
-        leaderlessSince.keySet().removeIf(namespace -> !leaderless.get(namespace));
-        BitSet overdue = new BitSet();
-        leaderless.stream()
-                .filter(namespace ->
-                        nowNanos - leaderlessSince.computeIfAbsent(namespace, first -> nowNanos) >= ttlNanos / 2)
-                .forEach(overdue::set);
-        return overdue;
+    private BitSet leaderlessFor(long nanos, Plan plan, long nowNanos) {
+        BitSet found = new BitSet();
+        plan.leaderless().stream()
+                .filter(namespace -> nowNanos - leaderlessSince.computeIfAbsent(namespace, first -> nowNanos) >= nanos)
+                .forEach(found::set);
+        return found;
     }
 }

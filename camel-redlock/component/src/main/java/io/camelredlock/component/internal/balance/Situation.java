@@ -14,8 +14,10 @@ import java.util.stream.Stream;
  * @param namespaces the number of namespaces
  * @param observed the leaders that this member has seen in the elections, who need not belong to the group
  * @param draining the namespaces that this member has given up and still holds
+ * @param wanted the namespaces that members outside the group want from this standby
  */
-record Situation(int namespaces, Peer self, List<Peer> others, Map<Integer, String> observed, BitSet draining) {
+record Situation(
+        int namespaces, Peer self, List<Peer> others, Map<Integer, String> observed, BitSet draining, BitSet wanted) {
 
     /** Returns all members, in the same order on each of them. */
     List<Peer> members() {

@@ -25,7 +25,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.ServiceStatus;
-import org.apache.camel.spi.ShutdownStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +36,9 @@ public final class ClusterViews implements ContextWatch.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViews.class);
     private static final int NAMED_IN_LOG = 10;
+    /** Camel announces a resumption before it has finished, so the elections poll the context. */
+    private static final Duration CONTEXT_CHECK = Duration.ofMillis(250);
+
     private static final Duration SILENT_DRAIN = Duration.ofSeconds(1);
 
     private final ServiceSettings service;
@@ -98,6 +100,7 @@ public final class ClusterViews implements ContextWatch.Listener {
                 .filter(other -> other != this)
                 .map(other -> other.member.label())
                 .collect(Collectors.toSet()));
+        member.routes().addTo(service.getCamelContext());
         partitions.addTo(service.getCamelContext());
         service.getCamelContext().addLifecycleStrategy(contextWatch);
         member.monitor().registerHealthCheck(member.label(), this::report, service::getHealthCheckMode);
@@ -114,7 +117,7 @@ public final class ClusterViews implements ContextWatch.Listener {
 
     public void shutdown() {
         elections.values().forEach(NamespaceElection::concludeDrain);
-        service.getCamelContext().getLifecycleStrategies().remove(contextWatch);
+        service.getCamelContext().getLifecycleStrategies().removeAll(List.of(contextWatch, member.routes()));
         partitions.removeFrom(service.getCamelContext());
         member.close();
     }
@@ -125,8 +128,7 @@ public final class ClusterViews implements ContextWatch.Listener {
         followContext();
     }
 
-    @Override
-    public void followContext() {
+    private void followContext() {
         elections.values().forEach(NamespaceElection::followContext);
     }
 
@@ -135,15 +137,12 @@ public final class ClusterViews implements ContextWatch.Listener {
         if (member.engineIfOpen().isPresent() && !member.isLeaving()) {
             member.beginLeaving();
             member.engine().schedule(SILENT_DRAIN, this::logDrain);
-            elections.values().forEach(NamespaceElection::leaveWithContext);
+            followContext();
             member.balancer().ifPresent(Balancer::wake);
         }
-        ShutdownStrategy shutdown = service.getCamelContext().getShutdownStrategy();
         member.engineIfOpen()
                 .ifPresent(open -> member.listenerCalls()
-                        .await(
-                                Duration.ofMillis(shutdown.getTimeUnit().toMillis(shutdown.getTimeout())),
-                                open.redlock().ticker()));
+                        .await(member.shutdownTimeout(), open.redlock().ticker()));
     }
 
     private void logDrain() {
@@ -190,7 +189,7 @@ public final class ClusterViews implements ContextWatch.Listener {
     }
 
     private void startWatches(CamelEngine engine) {
-        contextWatch.start(engine);
+        engine.repeat(CONTEXT_CHECK, "follow the state of the context", this::followContext);
         partitions.followReloads(service.getCamelContext(), engine);
         if (service.isBalance()) {
             member.startBalancing(engine, elections.values());

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.routes.IdleRoutes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,9 +42,7 @@ public final class IdleWatch {
     }
 
     private void check(NamespaceElection election) {
-        List<String> idle = election.isLeading()
-                ? IdleRoutes.ifAll(election.view().getCamelContext(), election.namespace())
-                : List.of();
+        List<String> idle = election.isLeading() ? election.idleRoutesIfAll() : List.of();
         if (idle.isEmpty()) {
             idleChecks.remove(election);
         } else if (idleChecks.merge(election, 1, Integer::sum) > maxIdleChecks) {

@@ -5,10 +5,7 @@ import io.camelredlock.component.RedlockClusterEvent;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
 import io.camelredlock.component.internal.monitor.SafeText;
-import io.camelredlock.component.internal.routes.IdleRoutes;
-import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
-import io.camelredlock.core.Loss;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,25 +13,23 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
-import org.apache.camel.util.StopWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Forwards the changes of one election to listeners and event notifiers, and records them for reports. Thread-safe. */
-final class LeadershipHistory implements ElectionListener {
+final class LeadershipHistory {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipHistory.class);
-    private static final String IN_ORDER = "given up in order";
 
     private final BooleanSupplier isLeading;
     private final BiConsumer<RedlockClusterEvent.Kind, String> events;
-    private final Supplier<Optional<String>> leader;
+    private final LongSupplier clock;
     private final ViewListeners listeners;
     private final AtomicInteger transitions = new AtomicInteger();
     private volatile String lastLoss = "";
-    private volatile StopWatch following = new StopWatch();
+    private volatile long followingSinceNanos;
     private String followed = "";
     private boolean leads;
     private Optional<String> announced = Optional.empty();
@@ -42,10 +37,10 @@ final class LeadershipHistory implements ElectionListener {
     LeadershipHistory(
             ViewListeners listeners,
             BooleanSupplier isLeading,
-            Supplier<Optional<String>> leader,
+            LongSupplier clock,
             BiConsumer<RedlockClusterEvent.Kind, String> events) {
         this.isLeading = isLeading;
-        this.leader = leader;
+        this.clock = clock;
         this.events = events;
         this.listeners = listeners;
     }
@@ -55,12 +50,16 @@ final class LeadershipHistory implements ElectionListener {
     }
 
     NamespaceReport report(
-            AbstractCamelClusterView view, LeaderState state, Optional<LeaderElection> election, boolean disabled) {
+            AbstractCamelClusterView view,
+            LeaderState state,
+            Optional<LeaderElection> election,
+            boolean disabled,
+            List<String> idleRoutes) {
         String namespace = view.getNamespace();
         OptionalLong token = election.map(LeaderElection::heldFencingToken).orElse(OptionalLong.empty());
         Duration age = election.filter(known -> known.leader().equals(Optional.of(state.leader())))
                 .flatMap(LeaderElection::leaderAge)
-                .orElse(Duration.ofMillis(following.taken())); // the balancer named the leader
+                .orElse(Duration.ofNanos(clock.getAsLong() - followingSinceNanos)); // the balancer named the leader
         return new NamespaceReport(
                 namespace,
                 state.leads() ? Role.LEADER : roleOfOther(view, token, disabled),
@@ -69,7 +68,7 @@ final class LeadershipHistory implements ElectionListener {
                 election.map(LeaderElection::remaining).orElse(Duration.ZERO).toMillis(),
                 transitions(),
                 lastLoss,
-                state.leads() ? IdleRoutes.of(view.getCamelContext(), namespace) : List.of(),
+                idleRoutes,
                 state.leader().isEmpty() ? 0 : age.toMillis());
     }
 
@@ -83,26 +82,14 @@ final class LeadershipHistory implements ElectionListener {
         return view.isStarted() ? Role.FOLLOWER : Role.IDLE;
     }
 
-    @Override
-    public void gained(LeaderElection election) {
+    void gained(String member) {
         listeners.changed();
-        recordGain(election.memberId());
+        recordGain(member);
     }
 
-    @Override
-    public void lost(LeaderElection election, Loss loss) {
-        listeners.lost();
-        // The election calls every orderly end "disabled", also a move for balance.
-        recordLoss(loss.reason() == Loss.Reason.RELEASED ? IN_ORDER : loss.toString());
-    }
-
-    @Override
-    public void leaderChanged(LeaderElection election, Optional<String> holder) {
+    void leaderIs(String namespace, Optional<String> leader) {
         listeners.changed();
-        Optional<String> named = leader.get(); // the holder may still be in a takeover wait
-        if (!named.equals(Optional.of(election.memberId()))) {
-            recordLeader(election.namespace(), named);
-        }
+        recordLeader(namespace, leader);
     }
 
     /** The election and the balancer may both report the same leader. */
@@ -118,14 +105,9 @@ final class LeadershipHistory implements ElectionListener {
     private void follow(String namespace, String leader) {
         if (!leader.equals(followed)) {
             followed = leader;
-            following = new StopWatch();
+            followingSinceNanos = clock.getAsLong();
             LOG.info("Member {} leads '{}'; this member follows", SafeText.line(leader), SafeText.line(namespace));
         }
-    }
-
-    /** Records an orderly end, which the election does not report. */
-    void resigned() {
-        recordLoss(IN_ORDER);
     }
 
     /** Synchronized, so that a concurrent loss is published after the gain. */
@@ -139,7 +121,7 @@ final class LeadershipHistory implements ElectionListener {
         }
     }
 
-    private synchronized void recordLoss(String reason) {
+    synchronized void lost(String reason) {
         if (leads) {
             leads = false;
             transitions.incrementAndGet();

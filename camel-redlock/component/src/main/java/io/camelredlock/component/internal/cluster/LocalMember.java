@@ -10,6 +10,8 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.options.EngineOptions;
+import io.camelredlock.component.internal.routes.RouteIndex;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.camel.cluster.CamelClusterService;
 import org.apache.camel.spi.CamelEvent;
+import org.apache.camel.spi.ShutdownStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,7 @@ public final class LocalMember {
     private final Consumer<CamelEngine> onOpen;
     private final EngineMonitor monitor;
     private final MemberWatch memberWatch;
+    private final RouteIndex routes = new RouteIndex();
     private final ListenerCalls listenerCalls = new ListenerCalls();
 
     private volatile @Nullable CamelEngine engine;
@@ -156,6 +160,15 @@ public final class LocalMember {
      */
     String label() {
         return label;
+    }
+
+    RouteIndex routes() {
+        return routes;
+    }
+
+    Duration shutdownTimeout() {
+        ShutdownStrategy shutdown = service.getCamelContext().getShutdownStrategy();
+        return Duration.ofMillis(shutdown.getTimeUnit().toMillis(shutdown.getTimeout()));
     }
 
     ListenerCalls listenerCalls() {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.cluster;
 
+import io.camelredlock.component.internal.balance.NewHolders;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.TakeoverCause;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -20,7 +20,7 @@ final class NamedLeader {
     Optional<String> of(Optional<String> holder, Redlock engine) {
         if (holder.isEmpty()) {
             named = "";
-        } else if (holder.get().equals(engine.options().memberId()) || !mustWait(holder.get(), engine)) {
+        } else if (!mustWait(holder.get(), engine)) {
             named = holder.get();
         } else {
             hasHidden.set(true);
@@ -34,13 +34,9 @@ final class NamedLeader {
         return hasHidden.getAndSet(false);
     }
 
-    /** A wait that never passes says nothing about the holder. With several nodes, a known leader can outlast the cause. */
+    /** With several nodes, a known leader can outlast the cause. */
     private boolean mustWait(String holder, Redlock engine) {
-        return engine.takeoverDelay()
-                        .filter(wait -> wait.everyLock()
-                                && wait.cause() != TakeoverCause.STRICT
-                                && wait.cause() != TakeoverCause.UNCHECKED_SERVER)
-                        .isPresent()
+        return NewHolders.mustWait(engine)
                 && (!holder.equals(named) || engine.nodes().size() == 1);
     }
 }

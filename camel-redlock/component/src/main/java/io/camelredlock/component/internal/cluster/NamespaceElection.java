@@ -3,20 +3,24 @@ package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.internal.balance.Assignment;
 import io.camelredlock.component.internal.balance.BalancedElection;
+import io.camelredlock.component.internal.balance.MoveReadiness;
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
-import io.camelredlock.component.internal.monitor.SafeText;
-import io.camelredlock.component.internal.routes.MasterDrain;
+import io.camelredlock.component.internal.routes.IdleRoutes;
+import io.camelredlock.component.internal.routes.NamespaceWork;
+import io.camelredlock.component.internal.routes.RouteWork;
+import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.Loss;
 import io.camelredlock.core.Resource;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.Lock;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.concurrent.Executor;
 import org.apache.camel.CamelContext;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
 import org.jspecify.annotations.Nullable;
@@ -24,42 +28,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This member's part in the election of one namespace: it competes, observes, or drains its work and leaves.
- * Thread-safe.
+ * This member's part in the election of one namespace. It connects a {@link NamespaceMachine} to Camel's view, the
+ * engine's election, the listeners and the balancer. Thread-safe.
  */
 public final class NamespaceElection implements BalancedElection {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceElection.class);
-    private static final CompletionStage<Void> NOTHING_TO_DRAIN = CompletableFuture.completedStage(null);
+    private static final long SHORTEST_POLL_MILLIS = 20;
 
-    private static final Duration SILENT_DRAIN = Duration.ofSeconds(1);
+    /** A context with many routes may drain as many namespaces at once, so their polls slow down. */
+    private static final int POLLS_PER_MILLI = 20;
 
     private final AbstractCamelClusterView view;
-    private final Lock viewLock;
     private final LocalMember member;
+    private final NamespaceMachine machine = new NamespaceMachine(new Connections());
+    private final NamedLeader named = new NamedLeader();
     private final ViewListeners listeners;
     private final LeadershipHistory history;
-    private final NamespaceDrain drain;
-    private final NamedLeader named = new NamedLeader();
     private volatile @Nullable LeaderElection election;
     private volatile @Nullable CamelEngine engine;
-    private volatile boolean disabled;
-    private volatile boolean resigning;
-    private volatile Assignment assignment = Assignment.COMPETE;
 
-    /** Whether the election is stopped, because the group of a balancing member names the leader. */
-    private volatile boolean resting;
+    /** The member of the balancing group that says it leads. */
+    private volatile Optional<String> claimant = Optional.empty();
 
-    /** Camel holds {@code viewLock} while it starts or stops the view. */
-    public NamespaceElection(AbstractCamelClusterView view, Lock viewLock, LocalMember member) {
+    public NamespaceElection(AbstractCamelClusterView view, LocalMember member) {
         Resource.leadership(view.getNamespace()); // rejects an illegal name
         this.view = view;
-        this.viewLock = viewLock;
         this.member = member;
-        this.listeners = new ViewListeners(view, member, this::state);
-        this.drain = new NamespaceDrain(view, member, listeners, this::abandon);
+        this.listeners = new ViewListeners(view, member, this::state, machine::holdsListenersBack);
         this.history = new LeadershipHistory(
-                listeners, this::isLeading, this::leaderId, (kind, detail) -> member.publish(kind, report(), detail));
+                listeners, this::isLeading, this::nanos, (kind, detail) -> member.publish(kind, report(), detail));
     }
 
     public AbstractCamelClusterView view() {
@@ -77,28 +75,44 @@ public final class NamespaceElection implements BalancedElection {
 
     @Override
     public boolean isLeading() {
-        LeaderElection current = election;
-        return current != null && current.isLeader() && assignment.competes();
+        return machine.isLeading();
     }
 
     public Optional<String> leaderId() {
         CamelEngine open = engine;
-        return resting || open == null ? assignment.leader() : named.of(observedLeader(), open.redlock());
+        if (open == null || machine.state() == ElectionState.RESTING) {
+            return claimant;
+        }
+        return isLeading()
+                ? Optional.of(open.memberId())
+                : named.of(observedLeader().filter(holder -> !holder.equals(open.memberId())), open.redlock());
     }
 
     @Override
     public Optional<String> observedLeader() {
-        return Optional.ofNullable(resting ? null : election).flatMap(LeaderElection::leader);
+        return Optional.ofNullable(machine.state() == ElectionState.RESTING ? null : election)
+                .flatMap(LeaderElection::leader);
     }
 
     @Override
     public boolean isInUse() {
-        return view.isStarted() && !member.isLeaving();
+        return machine.isInUse() && !member.isLeaving();
     }
 
     @Override
     public boolean isDraining() {
-        return drain.isRunning();
+        return machine.state() == ElectionState.DRAINING;
+    }
+
+    @Override
+    public MoveReadiness readiness() {
+        if (machine.state() == ElectionState.MOVING) {
+            return MoveReadiness.MOVING;
+        }
+        if (!machine.mayMove()) {
+            return MoveReadiness.NOT_YET;
+        }
+        return member.routes().isBusy(namespace()) ? MoveReadiness.BUSY : MoveReadiness.IDLE;
     }
 
     public OptionalLong fencingToken() {
@@ -111,6 +125,11 @@ public final class NamespaceElection implements BalancedElection {
         return current == null ? Duration.ZERO : current.remaining();
     }
 
+    /** Says for what this member waits before it releases the leadership; empty unless it drains one. */
+    public Optional<String> waitsFor() {
+        return machine.waitsFor();
+    }
+
     LeaderState state() {
         boolean leads = isLeading(); // read once, so that the three values agree
         return leads
@@ -118,224 +137,212 @@ public final class NamespaceElection implements BalancedElection {
                 : new LeaderState(false, leaderId().orElse(""), 0);
     }
 
+    List<String> idleRoutesIfAll() {
+        return IdleRoutes.ifAll(member.routes(), namespace());
+    }
+
     public NamespaceReport report() {
-        return history.report(view, state(), Optional.ofNullable(election), disabled);
+        LeaderState state = state();
+        List<String> idle = state.leads() ? IdleRoutes.of(member.routes(), namespace()) : List.of();
+        return history.report(view, state, Optional.ofNullable(election), isDisabled(), idle);
     }
 
     public void start() {
         if (!member.isLeaving()) {
-            LeaderElection current = electionOn(member.engine());
-            assignment = member.balancer().isPresent() ? Assignment.OBSERVE : Assignment.COMPETE;
-            competeOrObserve(current);
+            CamelEngine open = member.engine();
+            if (engine != open) {
+                election = open.redlock().election(namespace(), new Connections());
+                engine = open;
+                member.monitor().meters().watch(namespace(), this::isLeading, history::transitions);
+            }
+            claimant = Optional.empty();
+            machine.start(member.balancer().isPresent() ? Assignment.REST : Assignment.COMPETE);
             listeners.changed();
         }
     }
 
-    private LeaderElection electionOn(CamelEngine open) {
-        LeaderElection current = election;
-        if (current == null || engine != open) {
-            engine = open;
-            current = open.redlock().election(namespace(), history);
-            member.monitor().meters().watch(namespace(), this::isLeading, history::transitions);
-            election = current;
-        }
-        return current;
-    }
-
     /** Camel also stops views that never started. */
     public void stop() {
-        LeaderElection current = election;
-        if (current != null && !member.isLeaving()) {
-            resting = false;
-            leave(current::stop);
-        }
+        machine.stop();
     }
 
     @Override
     public boolean isDisabled() {
-        return disabled;
+        return machine.isDisabled();
     }
 
     public void setDisabled(boolean disabled) {
-        locked(() -> {
-            this.disabled = disabled;
-            resigning = false;
-            followContext();
-        });
+        machine.setDisabled(disabled);
     }
 
     /** Releases the leadership once the work has drained. Competes again after a pause in which another can take over. */
     public void resign(Duration pause) {
-        if (isLeading()) {
-            setDisabled(true);
-            resigning = true;
-            drain.afterwards(pause, () -> setDisabled(disabled && !resigning));
-        }
+        machine.resign(pause);
     }
 
     @Override
-    public void assign(Assignment next) {
-        if (!next.equals(assignment) && !isLeading()) {
-            whileInUse(current -> {
-                assignment = next; // from now on isLeading hides a win, so no route starts for a term that we drop
-                if (current.isLeader()) {
-                    assignment = Assignment.COMPETE;
-                    history.gained(current);
-                } else {
-                    followContext();
-                    history.leaderChanged(current, leaderId());
-                }
-            });
+    public void assign(Assignment assignment, Optional<String> claimedBy) {
+        ElectionState before = machine.state();
+        boolean isNews = !claimedBy.equals(claimant);
+        claimant = claimedBy;
+        machine.assign(assignment);
+        if (isNews || machine.state() != before) {
+            announceLeader();
         }
     }
 
-    @Override
-    public void giveUp() {
-        whileInUse(current -> {
-            leave(current::disable, this::callOffMove);
-            assignment = Assignment.OBSERVE;
-        });
-    }
-
-    /** Continues the term, unless the member has found another reason to end it since the move began. */
-    private boolean callOffMove() {
-        whileInUse(current -> {
-            if (!disabled && view.getCamelContext().isStarted()) {
-                LOG.info(
-                        "This member keeps '{}' and tries to move it later, because {} did not end within Camel's shutdown timeout",
-                        SafeText.line(namespace()),
-                        waitsFor().orElse("its work"));
-                assignment = Assignment.COMPETE;
-                competeOrObserve(current);
-            }
-        });
-        return !isDraining();
-    }
-
-    /**
-     * Competes only while the context is started. A {@code master:} route that gained earlier would never work, because
-     * Camel has already called the startup listeners that trigger its consumer.
-     */
+    /** Follows what sends no event: the state of the context, and the end of a resignation or a takeover wait. */
     void followContext() {
-        LeaderElection observed = election;
-        if (observed != null && named.needsAnotherLook()) {
-            history.leaderChanged(observed, observedLeader());
-        }
-        if (isOutOfStep()) {
-            whileInUse(current -> {
-                if (isOutOfStep()) {
-                    competeOrObserve(current);
-                }
-            });
+        machine.step();
+        if (named.needsAnotherLook()) {
+            announceLeader();
         }
     }
 
-    private boolean isOutOfStep() {
-        LeaderElection current = election;
-        if (current == null || resting || mayRest()) {
-            return resting != mayRest();
+    private void announceLeader() {
+        Optional<String> leader = leaderId();
+        if (!leader.equals(Optional.of(member.id()))) {
+            history.leaderIs(namespace(), leader);
         }
-        CamelContext context = view.getCamelContext();
-        return current.isDisabled() ? mayCompete() && context.isStarted() : !mayCompete() || context.isSuspended();
-    }
-
-    private boolean mayCompete() {
-        return !disabled && assignment.competes();
-    }
-
-    private boolean mayRest() {
-        return assignment.leader().isPresent() && !isDraining();
-    }
-
-    private void competeOrObserve(LeaderElection current) {
-        resting = mayRest();
-        if (resting) {
-            current.stop(NOTHING_TO_DRAIN);
-        } else if (mayCompete() && view.getCamelContext().isStarted()) {
-            drain.cancel(); // continues a term that was draining
-            current.start();
-            listeners.masterDrain().ifPresent(MasterDrain::cancel);
-        } else if (disabled || isLeading() || isDraining()) {
-            leave(current::disable);
-        } else {
-            current.disable(NOTHING_TO_DRAIN);
-        }
-    }
-
-    /** Stops competing because the context stops, and keeps the leadership until its work has drained. */
-    void leaveWithContext() {
-        locked(() -> {
-            LeaderElection current = election;
-            if (current != null && view.isStarted()) {
-                drain.atStop(drained -> {
-                    current.stop(drained);
-                    history.resigned();
-                });
-            }
-        });
-    }
-
-    private void leave(Consumer<CompletionStage<?>> releaseAfter) {
-        leave(releaseAfter, () -> false);
-    }
-
-    private void leave(Consumer<CompletionStage<?>> releaseAfter, BooleanSupplier callOff) {
-        boolean led = isLeading();
-        if (led) {
-            listeners.drainMasterRoutes(() -> fencingToken().isPresent(), callOff);
-        }
-        drain.atLoss(drained -> {
-            releaseAfter.accept(drained);
-            history.resigned();
-            listeners.lost();
-        });
-        if (led) {
-            member.engine().schedule(SILENT_DRAIN, this::logDrain);
-        }
-    }
-
-    /** Says for what this member waits before it releases the leadership; empty unless it drains one. */
-    public Optional<String> waitsFor() {
-        return fencingToken().isPresent() ? drain.waitsFor().map(SafeText::line) : Optional.empty();
-    }
-
-    private void logDrain() {
-        waitsFor()
-                .ifPresent(work ->
-                        LOG.info("This member is draining '{}' and waits for {}", SafeText.line(namespace()), work));
     }
 
     void concludeDrain() {
-        drain.conclude();
-    }
-
-    private void whileInUse(Consumer<LeaderElection> action) {
-        if (isInUse()) {
-            locked(() -> Optional.ofNullable(isInUse() ? election : null).ifPresent(action));
-        }
-    }
-
-    private void locked(Runnable action) {
-        viewLock.lock();
-        try {
-            action.run();
-        } finally {
-            viewLock.unlock();
-        }
+        machine.conclude();
     }
 
     /** Lets the leadership expire, because Camel has stopped waiting for work that still runs. */
     public void abandon() {
-        LeaderElection current = election;
-        if (current == null) {
-            return;
-        }
         if (fencingToken().isPresent()) {
             LOG.warn("Work still runs after the stop: the leadership of '{}' is left to expire", namespace());
         }
-        current.abandon();
-        if (view.isStarted() && (!mayCompete() || view.getCamelContext().isSuspended())) {
-            current.disable(NOTHING_TO_DRAIN); // keeps observing the leader
+        Optional.ofNullable(election).ifPresent(LeaderElection::abandon);
+    }
+
+    private long nanos() {
+        CamelEngine open = engine;
+        return open == null ? 0 : open.redlock().ticker().nanos();
+    }
+
+    /** Carries the machine's actions out, and brings it the events of the engine. */
+    private final class Connections implements Surroundings, ElectionListener {
+
+        @Override
+        public void gained(LeaderElection won) {
+            machine.step();
+            history.gained(won.memberId());
+        }
+
+        /** The engine calls every orderly end "disabled". The machine has recorded the true reason. */
+        @Override
+        public void lost(LeaderElection ended, Loss loss) {
+            if (loss.reason() != Loss.Reason.RELEASED) {
+                listeners.lost();
+                history.lost(loss.toString());
+                machine.step();
+            }
+        }
+
+        @Override
+        public void leaderChanged(LeaderElection observed, Optional<String> holder) {
+            announceLeader();
+        }
+
+        @Override
+        public String namespace() {
+            return view.getNamespace();
+        }
+
+        @Override
+        public Conditions.Context context() {
+            CamelContext context = view.getCamelContext();
+            if (member.isLeaving()) {
+                return Conditions.Context.STOPPING;
+            }
+            if (context == null || !context.isStarted()) {
+                return context != null && context.isSuspended()
+                        ? Conditions.Context.SUSPENDED
+                        : Conditions.Context.CHANGING;
+            }
+            return Conditions.Context.STARTED;
+        }
+
+        @Override
+        public boolean isElected() {
+            return !remaining().isZero();
+        }
+
+        @Override
+        public boolean holdsLease() {
+            return fencingToken().isPresent();
+        }
+
+        @Override
+        public void compete() {
+            Optional.ofNullable(election).ifPresent(LeaderElection::start);
+        }
+
+        @Override
+        public void leave(boolean observe, CompletionStage<?> drained) {
+            LeaderElection current = election;
+            if (current != null && observe) {
+                current.disable(drained);
+            } else if (current != null) {
+                current.stop(drained);
+            }
+        }
+
+        @Override
+        public void abandon() {
+            NamespaceElection.this.abandon();
+        }
+
+        @Override
+        public NamespaceWork work(Drain.Reason reason) {
+            Executor threads = Objects.requireNonNull(engine).routes();
+            return switch (reason) {
+                case MOVE -> RouteWork.atMove(view, member.routes(), threads);
+                case STOP -> RouteWork.atStop(namespace(), member.routes());
+                case RESIGN, DISABLE, SUSPEND, UNUSED -> RouteWork.atLoss(view, member.routes(), threads);
+            };
+        }
+
+        @Override
+        public void steppedDown(Drain.Reason reason) {
+            if (reason == Drain.Reason.MOVE) {
+                Objects.requireNonNull(engine).counters().count(Counters.Event.MOVE, namespace());
+            }
+            history.lost("given up in order, " + reason.text());
+        }
+
+        @Override
+        public void tellListeners() {
+            listeners.lost();
+        }
+
+        @Override
+        public boolean areListenersSettled() {
+            return listeners.areSettled();
+        }
+
+        @Override
+        public Duration shutdownTimeout() {
+            return member.shutdownTimeout();
+        }
+
+        @Override
+        public Duration pollPeriod() {
+            return Duration.ofMillis(
+                    Math.max(SHORTEST_POLL_MILLIS, member.routes().size() / POLLS_PER_MILLI));
+        }
+
+        @Override
+        public long nanos() {
+            return NamespaceElection.this.nanos();
+        }
+
+        @Override
+        public void schedule(Duration delay, Runnable task) {
+            Objects.requireNonNull(engine).schedule(delay, task);
         }
     }
 }

@@ -4,12 +4,14 @@ package io.camelredlock.component.internal.cluster;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NamespaceWatch {
 
+    private static final Duration SECOND_LOOK = Duration.ofMillis(250);
+
+    private final AtomicBoolean looksAgain = new AtomicBoolean();
     private final CamelEngine engine;
     private final @Nullable ClusterViews views;
     private final String namespace;
     private final Runnable changed;
     private final LeaderElection observed;
+    private final NamedLeader named = new NamedLeader();
     private final Consumer<NamespaceElection> onElection = this::electionAdded;
     private final CamelClusterEventListener.Leadership listener;
 
@@ -78,11 +84,23 @@ public final class NamespaceWatch {
                 .map(NamespaceElection::state)
                 .orElse(new LeaderState(false, "", 0));
         // A new election does not know the leader yet.
-        Optional<String> leader = state.leader().isEmpty() ? observed.leader() : Optional.of(state.leader());
+        Optional<String> leader = state.leader().isEmpty() ? visibleLeader() : Optional.of(state.leader());
         OptionalLong token = state.leads() ? OptionalLong.of(state.fencingToken()) : OptionalLong.empty();
         Set<String> others = new HashSet<>(engine.redlock().membership().members());
         others.remove(engine.memberId());
         return new NamespaceState(engine.memberId(), state.leads(), leader, token, others);
+    }
+
+    /** No event marks the end of a takeover wait, so the watch looks again while it hides a holder. */
+    private Optional<String> visibleLeader() {
+        Optional<String> leader = named.of(observed.leader(), engine.redlock());
+        if (named.needsAnotherLook() && looksAgain.compareAndSet(false, true)) {
+            engine.schedule(SECOND_LOOK, () -> {
+                looksAgain.set(false);
+                changed.run();
+            });
+        }
+        return leader;
     }
 
     /** A view can lead before Camel marks it as started, and no event follows that mark. */

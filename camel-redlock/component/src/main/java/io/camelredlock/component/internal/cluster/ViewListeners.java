@@ -2,10 +2,8 @@
 package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.internal.engine.CoalescingTask;
-import io.camelredlock.component.internal.routes.MasterDrain;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -13,7 +11,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The listeners of one view. Holds no lock during a callback, so a listener may add or remove listeners there.
@@ -35,9 +32,14 @@ public final class ViewListeners {
     private final List<ViewListener> all = new CopyOnWriteArrayList<>();
     private final AtomicInteger repeats = new AtomicInteger();
 
-    private volatile @Nullable MasterDrain masterDrain;
+    private final BooleanSupplier isHeldBack;
 
-    ViewListeners(AbstractCamelClusterView view, LocalMember member, Supplier<LeaderState> state) {
+    ViewListeners(
+            AbstractCamelClusterView view,
+            LocalMember member,
+            Supplier<LeaderState> state,
+            BooleanSupplier isHeldBack) {
+        this.isHeldBack = isHeldBack;
         this.view = view;
         this.member = member;
         this.state = state;
@@ -75,25 +77,10 @@ public final class ViewListeners {
                 .ifPresent(open -> all.forEach(listener -> listener.delivery().signal(open.listeners())));
     }
 
-    /** Holds all notifications back until the {@code master:} routes have finished their work. */
-    void drainMasterRoutes(BooleanSupplier holdsLease, BooleanSupplier callOff) {
-        MasterDrain drain = new MasterDrain(view, member.engine(), holdsLease, callOff, this::lost);
-        if (drain.isRunning()) {
-            masterDrain = drain;
-            drain.start();
-        }
-    }
-
-    Optional<MasterDrain> masterDrain() {
-        return Optional.ofNullable(masterDrain);
-    }
-
-    private boolean isHeldBack() {
-        return masterDrain().filter(MasterDrain::isRunning).isPresent();
-    }
-
     private boolean isSilent() {
-        return isHeldBack() || member.isLeaving() || view.getCamelContext().isStopping();
+        return isHeldBack.getAsBoolean()
+                || member.isLeaving()
+                || view.getCamelContext().isStopping();
     }
 
     void lost() {
@@ -109,11 +96,6 @@ public final class ViewListeners {
 
     /** Whether all listeners have seen all changes and have returned. */
     boolean areSettled() {
-        return !isHeldBack() && areIdle();
-    }
-
-    /** Whether no listener is being called. */
-    boolean areIdle() {
         return all.stream().map(ViewListener::delivery).allMatch(CoalescingTask::isSettled);
     }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.routes;
 
-import io.camelredlock.component.internal.engine.CamelEngine;
-import java.time.Duration;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
@@ -25,9 +23,6 @@ public final class ContextWatch extends LifecycleStrategySupport {
 
         void contextStarted();
 
-        /** Called periodically, because Camel announces a resumption before it has finished. */
-        void followContext();
-
         /** Called before Camel stops the first route. */
         void contextStopping();
 
@@ -35,18 +30,12 @@ public final class ContextWatch extends LifecycleStrategySupport {
         void serviceRemoved();
     }
 
-    private static final Duration PERIOD = Duration.ofMillis(250);
-
     private final StatefulService service;
     private final Listener listener;
 
     public ContextWatch(StatefulService service, Listener listener) {
         this.service = service;
         this.listener = listener;
-    }
-
-    public void start(CamelEngine engine) {
-        engine.repeat(PERIOD, "follow the state of the context", listener::followContext);
     }
 
     /** A supervising route controller starts neither route policies nor the service until a first route has started. */

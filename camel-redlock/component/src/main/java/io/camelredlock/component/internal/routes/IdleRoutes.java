@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.routes;
 
 import java.util.List;
 import java.util.TimerTask;
-import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.ServiceStatus;
 import org.apache.camel.StatefulService;
@@ -28,8 +27,8 @@ public final class IdleRoutes {
     private IdleRoutes() {}
 
     /** Returns the ids of the idle routes. A route without autoStartup is not expected to work. */
-    public static List<String> of(CamelContext context, String namespace) {
-        return context.getRoutes().stream()
+    public static List<String> of(RouteIndex routes, String namespace) {
+        return routes.under(namespace).stream()
                 .filter(route -> isIdleIn(route, namespace) && NamespaceRoutes.startsByItself(route))
                 .map(Route::getRouteId)
                 .sorted()
@@ -37,11 +36,9 @@ public final class IdleRoutes {
     }
 
     /** Returns the ids of the idle routes if no route of the namespace works, and otherwise none. */
-    public static List<String> ifAll(CamelContext context, String namespace) {
-        boolean oneWorks = context.getRoutes().stream()
-                .filter(route -> NamespaceRoutes.isUnder(route, namespace))
-                .anyMatch(route -> !isIdleIn(route, namespace));
-        return oneWorks ? List.of() : of(context, namespace);
+    public static List<String> ifAll(RouteIndex routes, String namespace) {
+        boolean oneWorks = routes.under(namespace).stream().anyMatch(route -> !isIdleIn(route, namespace));
+        return oneWorks ? List.of() : of(routes, namespace);
     }
 
     private static boolean isIdleIn(Route route, String namespace) {

@@ -2,10 +2,7 @@
 package io.camelredlock.component.internal.routes;
 
 import java.util.Collection;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.component.master.MasterEndpoint;
@@ -26,25 +23,6 @@ public final class NamespaceRoutes {
     public static final String UNREADABLE = "";
 
     private NamespaceRoutes() {}
-
-    /**
-     * A route whose namespace cannot be read belongs to every namespace: a leadership may be kept too long, but never released too early.
-     */
-    static boolean isUnder(Route route, String namespace) {
-        return namespacesOf(route).anyMatch(of -> of.equals(namespace) || of.equals(UNREADABLE));
-    }
-
-    /** Returns the namespaces in whose routes an exchange runs at this moment. */
-    public static Set<String> busyNamespaces(CamelContext context) {
-        return context.getRoutes().stream()
-                .filter(route -> context.getInflightRepository().size(route.getRouteId()) > 0)
-                .flatMap(NamespaceRoutes::namespacesOf)
-                .collect(Collectors.toSet());
-    }
-
-    static boolean isClustered(Route route) {
-        return namespacesOf(route).findAny().isPresent();
-    }
 
     /** Whether Camel stops the route's consumer when the leadership ends. */
     public static boolean stopsWithLeadership(Route route) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.routes;
 
-import java.util.Optional;
+import io.camelredlock.component.internal.routes.Reading.Activity;
+import java.util.List;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.ServiceStatus;
@@ -16,17 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
-public final class WatchedRoute {
-
-    /** The state of the work in a route. */
-    enum Activity {
-        /** No exchange is running, and none can start. */
-        QUIET,
-        /** An exchange is running or can start. */
-        BUSY,
-        /** An exchange is running, but Camel's timeout has passed. */
-        FORCED
-    }
+final class WatchedRoute {
 
     /** When the consumer of a route counts as closed. */
     private enum Input {
@@ -38,23 +29,23 @@ public final class WatchedRoute {
         FOLLOWING
     }
 
+    private final Route route;
     private final CamelContext context;
     private final InflightRepository inflight;
     private final String id;
     private final boolean master;
-    private final Route route;
-    private final @Nullable MasterRoute finishing;
+    private final @Nullable RouteInput finishing;
     private final Input input;
     private @Nullable StatefulService consumer;
     private boolean wasBusy;
 
     private WatchedRoute(Route route, Input input) {
+        this.route = route;
         this.context = route.getCamelContext();
         this.inflight = context.getInflightRepository();
         this.id = route.getRouteId();
         this.master = NamespaceRoutes.isMaster(route);
-        this.route = route;
-        this.finishing = MasterRoute.of(route).orElse(null);
+        this.finishing = MasterRoute.of(route).map(MasterRoute::input).orElse(null);
         this.input = input;
     }
 
@@ -64,7 +55,7 @@ public final class WatchedRoute {
     }
 
     /** Quiet when no exchange is running and the consumer has stopped. */
-    public static WatchedRoute stopping(Route route) {
+    static WatchedRoute stopping(Route route) {
         return new WatchedRoute(route, Input.STOPPED);
     }
 
@@ -73,29 +64,33 @@ public final class WatchedRoute {
         return new WatchedRoute(route, NamespaceRoutes.stopsWithLeadership(route) ? Input.FOLLOWING : Input.ANY);
     }
 
-    /** Describes the exchanges that run in the route; empty if none does. Any thread may call this. */
-    Optional<String> runningWork() {
-        int running = inflight.size(id);
-        return running == 0
-                ? Optional.empty()
-                : Optional.of(
-                        running + (running == 1 ? " running exchange" : " running exchanges") + " of route " + id);
+    /** Counts the exchanges that run in the route. */
+    static int inflight(Route route) {
+        return route.getCamelContext().getInflightRepository().size(route.getRouteId());
     }
 
-    Activity activity() {
+    Reading read() {
         if (route.getConsumer() instanceof StatefulService present) {
-            consumer = present; // each start of the route creates a new consumer
+            consumer = present; // a listener that is still under way may start the route with a new consumer
         }
         boolean before = wasBusy;
-        wasBusy = inflight.size(id) + pending() > 0;
+        int running = inflight.size(id);
+        wasBusy = running + pending() > 0;
         if (wasBusy) {
-            return isStopped() ? Activity.FORCED : Activity.BUSY;
+            String what = running == 0
+                    ? "the pending messages"
+                    : running + (running == 1 ? " running exchange" : " running exchanges");
+            return reading(isStopped() ? Activity.FORCED : Activity.BUSY, what);
         }
         if (before && isStopped() && inflight.size() > 0) {
             wasBusy = true; // removing a route drops its counter, but its work still runs
-            return Activity.FORCED;
+            return reading(Activity.FORCED, "the running exchanges");
         }
-        return isInputOpen() ? Activity.BUSY : Activity.QUIET;
+        return isInputOpen() ? new Reading(Activity.BUSY, List.of()) : Reading.QUIET;
+    }
+
+    private Reading reading(Activity activity, String what) {
+        return new Reading(activity, List.of(what + " of route " + id));
     }
 
     private int pending() {

@@ -5,8 +5,12 @@ import static io.camelredlock.component.internal.balance.SimulatedGroup.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.internal.balance.SimulatedGroup.Member;
+import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +89,47 @@ final class PlannerTest {
         assertThat(group.acting())
                 .extracting(member -> member.leads.cardinality())
                 .containsExactlyInAnyOrder(2, 1, 1, 1, 1, 1, 1, 1, 1);
+    }
+
+    @Test
+    void aMemberMovesAFewAtATimeAndTheIdleOnesFirst() {
+        Situation situation = situation(peer("a", 100), peer("b", 0));
+        IntFunction<MoveReadiness> readiness =
+                at -> at < 20 ? MoveReadiness.NOT_YET : at < 90 ? MoveReadiness.BUSY : MoveReadiness.IDLE;
+        Planner planner = new Planner(Duration.ofNanos(TTL));
+        planner.next(situation, readiness, 0);
+
+        Planner.Step step = planner.next(situation, readiness, TTL);
+
+        assertThat(step.surplus()).isEqualTo(50);
+        assertThat(step.giveUp()).hasToString("{20, 21, 22, 23, 24, 25, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99}");
+    }
+
+    @Test
+    void atFirstOnlyTheTakerWatchesANamespaceWithoutALeader() {
+        Situation ofBystander = situation(peer("a", 99), peer("b", 0));
+        Planner bystander = new Planner(Duration.ofNanos(TTL));
+        Planner taker = new Planner(Duration.ofNanos(TTL));
+
+        assertThat(taker.next(situation(peer("b", 0), peer("a", 99)), at -> MoveReadiness.IDLE, 0)
+                        .compete())
+                .hasToString("{99}");
+        assertThat(bystander.next(ofBystander, at -> MoveReadiness.IDLE, 0).watch())
+                .hasToString("{}");
+        assertThat(bystander
+                        .next(ofBystander, at -> MoveReadiness.IDLE, TTL / 4)
+                        .watch())
+                .hasToString("{99}");
+    }
+
+    private static Situation situation(Peer self, Peer other) {
+        return new Situation(100, self, List.of(other), Map.of(), new BitSet(), new BitSet());
+    }
+
+    private static Peer peer(String id, int leads) {
+        BitSet first = new BitSet();
+        first.set(0, leads);
+        return new Peer(id, 1, first, new BitSet());
     }
 
     private static SimulatedGroup settled(int namespaces, int members, Random random) {

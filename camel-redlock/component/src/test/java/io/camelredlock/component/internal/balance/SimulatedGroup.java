@@ -111,7 +111,7 @@ final class SimulatedGroup {
             member.draining.stream().forEach(holders::remove);
             member.draining.clear();
         }
-        Planner.Step step = member.planner.next(situationOf(member), namespace -> false, now);
+        Planner.Step step = member.planner.next(situationOf(member), namespace -> MoveReadiness.IDLE, now);
         moves += step.giveUp().cardinality();
         changes += step.giveUp().cardinality();
         member.leads.andNot(step.giveUp());
@@ -137,6 +137,7 @@ final class SimulatedGroup {
         IntStream.range(0, namespaces)
                 .filter(namespace -> !known.get(namespace) && holders.containsKey(namespace))
                 .forEach(namespace -> observed.put(namespace, holders.getOrDefault(namespace, member).id));
-        return new Situation(namespaces, member.peer(), others, observed, (BitSet) member.draining.clone());
+        return new Situation(
+                namespaces, member.peer(), others, observed, (BitSet) member.draining.clone(), new BitSet());
     }
 }

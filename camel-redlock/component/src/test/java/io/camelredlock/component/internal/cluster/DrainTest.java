@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.leader;
+package io.camelredlock.component.internal.cluster;
 
 import static io.camelredlock.component.fixture.TestMember.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.Journal;
-import io.camelredlock.component.internal.routes.Drain;
-import io.camelredlock.component.internal.routes.WatchedRoute;
-import java.util.List;
+import io.camelredlock.component.internal.routes.RouteIndex;
+import io.camelredlock.component.internal.routes.RouteWork;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.AfterEach;
@@ -21,14 +19,12 @@ import org.junit.jupiter.api.Test;
 
 final class DrainTest {
 
-    private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
     private final CountDownLatch workMayEnd = new CountDownLatch(1);
     private final Journal journal = new Journal();
 
     @AfterEach
     void endWork() {
         workMayEnd.countDown();
-        timers.shutdown();
     }
 
     @Test
@@ -37,19 +33,24 @@ final class DrainTest {
             context.addRoutes(working());
             context.start();
             await().atMost(SOON).until(() -> journal.has("work begins"));
-            CompletableFuture<Void> removed = new CompletableFuture<>();
+            RouteIndex routes = new RouteIndex();
+            routes.addTo(context);
             CompletableFuture<Void> forced = new CompletableFuture<>();
-            timers.execute(removed::join);
+            SimulatedNamespace around = new SimulatedNamespace() {
+                @Override
+                public void abandon() {
+                    forced.complete(null);
+                }
+            };
 
-            Drain drain = new Drain(
-                    List.of(WatchedRoute.stopping(context.getRoute("work"))), () -> true, () -> forced.complete(null));
-            drain.poll(timers);
+            Drain drain = new Drain(around, RouteWork.atStop("orders", routes), Drain.Reason.STOP, true);
+            drain.start();
             context.getRouteController().stopRoute("work", 1, TimeUnit.SECONDS);
             context.removeRoute("work");
-            removed.complete(null);
+            IntStream.range(0, 10).forEach(time -> drain.poll());
 
             assertThat(forced).succeedsWithin(SOON);
-            assertThat(drain.drained()).isNotDone();
+            assertThat(drain.drained().toCompletableFuture()).isNotDone();
             workMayEnd.countDown();
         }
     }

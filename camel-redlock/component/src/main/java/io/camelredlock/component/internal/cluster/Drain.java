@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.component.internal.routes.NamespaceWork;
+import io.camelredlock.component.internal.routes.Reading;
+import io.camelredlock.component.internal.routes.Reading.Activity;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The orderly end of one term: it closes the input, finishes the work, tells the listeners and releases the lease. Camel
+ * has no event for the end of work, so the {@link NamespaceMachine} polls. It calls this class under its lock; any thread
+ * may read the phase and {@link #waitsFor}.
+ */
+final class Drain {
+
+    /** Why a term ends. */
+    enum Reason {
+        MOVE("for balance"),
+        RESIGN("because this member resigned"),
+        DISABLE("because the namespace was disabled"),
+        SUSPEND("because the context was suspended"),
+        UNUSED("because its view was stopped"),
+        STOP("because the context stops");
+
+        private final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
+
+        String text() {
+            return text;
+        }
+    }
+
+    /** How far a drain has come. */
+    enum Phase {
+        /** The input is closed, and the work goes on. The listeners have not been told. */
+        FINISHING,
+        /** The work before a move has finished, and the member may step down. */
+        FINISHED,
+        /** The work before a move has outlasted Camel's shutdown timeout. */
+        OVERDUE,
+        /** The listeners have been told, and stop their routes. */
+        STOPPING,
+        /** The lease is released, or left to expire. */
+        OVER
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
+    private static final Duration SILENT = Duration.ofSeconds(1);
+
+    /** camel-master starts a consumer one second after a gain, even if the leadership has ended since (CAMEL-24583). */
+    private static final Duration CONSUMER_START = Duration.ofSeconds(2);
+
+    /** An exchange between a queue and its route is counted nowhere, so several polls must agree. */
+    private static final int AGREEING_POLLS = 3;
+
+    private final Surroundings around;
+    private final NamespaceWork work;
+    private final Reason reason;
+    private final long startNanos;
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private volatile Phase phase = Phase.FINISHING;
+    private volatile Reading reading = Reading.QUIET;
+    private volatile boolean steppedDown;
+    private Duration pause = FIRST_PAUSE;
+    private int agreeing;
+    private boolean logged;
+    private boolean failed;
+
+    /** A drain that begins before the member has stepped down is a move. It fails no exchange: it becomes overdue. */
+    Drain(Surroundings around, NamespaceWork work, Reason reason, boolean steppedDown) {
+        this.around = around;
+        this.work = work;
+        this.reason = reason;
+        this.steppedDown = steppedDown;
+        this.startNanos = around.nanos();
+    }
+
+    Phase phase() {
+        return phase;
+    }
+
+    /** Completes when the lease may be released. */
+    CompletionStage<Void> drained() {
+        return drained;
+    }
+
+    /** camel-master would stop the steps of its routes at once if it heard that the member no longer leads. */
+    boolean holdsListenersBack() {
+        return steppedDown && phase == Phase.FINISHING;
+    }
+
+    /** Says, in words for operators, what kept the drain from ending at its last poll. */
+    String waitsFor() {
+        List<String> busy = reading.waitsFor();
+        return busy.isEmpty() ? "its consumers and listeners" : SafeText.line(String.join(", ", busy));
+    }
+
+    /** Closes the input. The first poll runs at once, because a removed route would appear to have no work. */
+    void start() {
+        if (!work.closeInput()) {
+            endFinishing();
+        }
+        poll();
+    }
+
+    /** Continues a move after the member has stepped down. */
+    void handOver() {
+        steppedDown = true;
+        endFinishing();
+    }
+
+    Duration nextPause() {
+        Duration next = pause;
+        pause = Collections.min(List.of(pause.multipliedBy(2), around.pollPeriod()));
+        return next;
+    }
+
+    void poll() {
+        boolean finished = false;
+        try {
+            boolean settled = around.areListenersSettled(); // first, because a listener may still start a route
+            Activity before = reading.activity();
+            reading = work.read();
+            if (phase == Phase.STOPPING) {
+                awaitStop(before, settled);
+            } else if (phase == Phase.FINISHING) {
+                finished = isFinished() || (steppedDown && reading.activity() == Activity.FORCED);
+            }
+        } catch (RuntimeException | Error unexpected) {
+            if (!failed) {
+                failed = true;
+                LOG.warn(
+                        "Cannot check whether the routes of '{}' have drained; keeping the leadership",
+                        name(),
+                        unexpected);
+            }
+        }
+        if (phase == Phase.FINISHING) {
+            awaitWork(finished);
+        }
+        logIfSlow();
+    }
+
+    private boolean isFinished() {
+        return work.isFinished() && (!work.mayStillStart() || isOlderThan(CONSUMER_START));
+    }
+
+    private void awaitWork(boolean finished) {
+        agreeing = finished ? agreeing + 1 : 0;
+        if (agreeing >= AGREEING_POLLS || (steppedDown && !around.holdsLease())) {
+            endFinishing();
+        } else if (!finished && isOlderThan(around.shutdownTimeout())) {
+            timeOut();
+        }
+    }
+
+    private void timeOut() {
+        long limit = around.shutdownTimeout().toMillis();
+        if (steppedDown) {
+            LOG.warn(
+                    "The routes of '{}' did not finish within Camel's shutdown timeout of {} ms. Stopping them, so their"
+                            + " running exchanges may fail. This member keeps the lease while it waits for {}",
+                    name(),
+                    limit,
+                    waitsFor());
+            endFinishing();
+        } else if (isOlderThan(CONSUMER_START.multipliedBy(2))
+                || !reading.waitsFor().isEmpty()) {
+            LOG.info(
+                    "This member keeps '{}' and tries to move it later. It has waited {} ms, Camel's shutdown timeout, for {}",
+                    name(),
+                    limit,
+                    waitsFor());
+            phase = Phase.OVERDUE;
+        }
+    }
+
+    private void endFinishing() {
+        agreeing = 0;
+        phase = steppedDown ? Phase.STOPPING : Phase.FINISHED;
+        if (steppedDown && reason != Reason.STOP) {
+            around.tellListeners();
+        }
+    }
+
+    private void awaitStop(Activity before, boolean listenersSettled) {
+        Activity now = reading.activity();
+        boolean isEnd = now == Activity.FORCED || (now == Activity.QUIET && listenersSettled);
+        agreeing = !isEnd ? 0 : now == before ? agreeing + 1 : 1;
+        if (agreeing >= AGREEING_POLLS) {
+            end(now == Activity.QUIET);
+        }
+    }
+
+    /** Stops waiting and decides by the present state, because the engine is about to close. */
+    void conclude() {
+        end(work.read().activity() == Activity.QUIET);
+    }
+
+    private void end(boolean quiet) {
+        if (phase == Phase.FINISHING) {
+            endFinishing();
+        }
+        phase = Phase.OVER;
+        if (quiet) {
+            drained.complete(null);
+        } else {
+            around.abandon();
+        }
+    }
+
+    /** A stopping context logs one line for all its namespaces. */
+    private void logIfSlow() {
+        if (!logged && reason != Reason.STOP && phase != Phase.OVER && isOlderThan(SILENT) && around.holdsLease()) {
+            logged = true;
+            LOG.info("This member is draining '{}' {}, and waits for {}", name(), reason.text(), waitsFor());
+        }
+    }
+
+    private boolean isOlderThan(Duration age) {
+        return around.nanos() - startNanos > age.toNanos();
+    }
+
+    private String name() {
+        return SafeText.line(around.namespace());
+    }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.cluster;
+
+/** The part that this member takes in the election of one namespace. {@link NamespaceMachine} explains the changes. */
+enum ElectionState {
+    /** Takes no part, because nothing uses the namespace or the context stops. */
+    IDLE,
+    /** Sends nothing, and learns the leader from its balancing group. */
+    RESTING,
+    /** Watches who leads, without competing. */
+    OBSERVING,
+    COMPETING,
+    LEADING,
+    /** Still leads, but has closed its input, to hand over for balance when the work has finished. */
+    MOVING,
+    /** Has stepped down, and keeps the lease until its work has ended. */
+    DRAINING;
+
+    boolean leads() {
+        return this == LEADING || this == MOVING;
+    }
+
+    boolean competes() {
+        return this == COMPETING || leads();
+    }
+}
