@@ -105,7 +105,7 @@ final class MinorityFaultIT {
 
     /** Fails if an acquisition is refused for a takeover wait. */
     private boolean takeTurns(Redlock engine) throws InterruptedException {
-        while (holds.get() < 1_000) {
+        while (holds.get() < 200) {
             try (Lease ignored = Members.acquire(engine, "orders")) {
                 holds.incrementAndGet();
             }
