@@ -60,9 +60,9 @@ class NonsenseRepliesIT {
             for (int round = 0; mutated.get() < MUTATIONS; round++) {
                 LeaseRequest request =
                         round % 2 == 0 ? redlock.request("a" + round) : redlock.request("a" + round, "b" + round);
-                try (Lease lease = redlock.acquire(request).orElseThrow()) {
-                    assertThat(lease.fencingToken("a" + round)).isPositive();
-                }
+                Lease lease = redlock.acquire(request).orElseThrow();
+                assertThat(lease.fencingToken("a" + round)).isPositive();
+                lease.close();
                 Engines.connected(redlock);
             }
         }
