@@ -36,6 +36,7 @@ final class AsyncStep {
      *
      * @param synchronous whether to block this thread until the result arrives
      * @param holdBack whether to keep this thread until then, although the route continues on another
+     * @param threads the executor on which the result arrives
      * @return whether the exchange has resumed on this thread
      */
     static boolean resume(
@@ -43,17 +44,22 @@ final class AsyncStep {
             Exchange exchange,
             boolean synchronous,
             boolean holdBack,
+            Executor threads,
             AsyncCallback callback) {
-        if (!synchronous && !pending.stage().toCompletableFuture().isDone()) {
+        if (!synchronous && (holdBack || !pending.stage().toCompletableFuture().isDone())) {
             StepErrors.watch(exchange); // an Error on a route thread would not reach the caller
             Map<String, String> mdc = MDC.getCopyOfContextMap();
             CountDownLatch arrived = new CountDownLatch(holdBack ? 1 : 0);
+            // After a quick reply the consumer would do the work itself, and leave the other permits unused.
+            Executor next = holdBack ? threads : Runnable::run;
             pending.stage()
-                    .whenComplete((result, failure) -> continueWith(mdc, exchange, () -> {
-                        arrived.countDown();
-                        apply(result, failure, exchange);
-                        callback.done(false);
-                    }));
+                    .whenCompleteAsync(
+                            (result, failure) -> continueWith(mdc, exchange, () -> {
+                                arrived.countDown();
+                                apply(result, failure, exchange);
+                                callback.done(false);
+                            }),
+                            next);
             holdBackUntil(arrived);
             return false;
         }

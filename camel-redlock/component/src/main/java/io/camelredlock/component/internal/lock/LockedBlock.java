@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.lock.LockEntries.LockEntry;
 import io.camelredlock.core.LeaseLostException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
@@ -37,12 +38,13 @@ public final class LockedBlock extends DelegateAsyncProcessor {
     public boolean process(Exchange exchange, AsyncCallback callback) {
         boolean synchronous = exchange.isTransacted();
         try {
-            LockOperations operations = new LockOperations(locks, policy, locks.resultThreads(synchronous));
+            Executor threads = locks.resultThreads(synchronous);
+            LockOperations operations = new LockOperations(locks, policy, threads);
             List<String> names = ResourceNames.of(resource.evaluate(exchange, Object.class), policy.getSeparator());
             StepResult.Pending pending = operations.acquire(LockCall.acquire(names, policy), exchange);
             boolean holdBack =
                     Backlog.holdsBack(policy, exchange) && names.get(0).equals(policy.getResource());
-            boolean now = AsyncStep.resume(pending, exchange, synchronous, holdBack, sync -> {
+            boolean now = AsyncStep.resume(pending, exchange, synchronous, holdBack, threads, sync -> {
                 if (!sync) {
                     enter(names, exchange, callback, false);
                 }

@@ -5,6 +5,7 @@ import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.core.Redlock;
+import java.util.concurrent.Executor;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.DefaultAsyncProducer;
@@ -42,9 +43,11 @@ public final class RedlockProducer extends DefaultAsyncProducer {
         try {
             boolean isFixed = exchange.getMessage().getHeader(RedlockConstants.OVERRIDE_RESOURCE) == null;
             LockCall call = OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint);
-            LockOperations operations = new LockOperations(locks, endpoint, locks.resultThreads(synchronous));
+            Executor threads = locks.resultThreads(synchronous);
+            LockOperations operations = new LockOperations(locks, endpoint, threads);
             boolean holdBack = Backlog.holdsBack(endpoint, exchange) && isFixed;
-            return AsyncStep.resume(step.begin(operations, call, exchange), exchange, synchronous, holdBack, callback);
+            return AsyncStep.resume(
+                    step.begin(operations, call, exchange), exchange, synchronous, holdBack, threads, callback);
         } catch (LockNotHeldException | RuntimeException refused) {
             exchange.setException(refused);
             callback.done(true);
