@@ -75,8 +75,6 @@ public final class HouseRules {
     public static final ArchRule ONLY_THE_TICKER_READS_CLOCKS = noClasses()
             .that()
             .haveNameNotMatching("io\\.camelredlock\\.core\\.internal\\.time\\.(SystemTicker|BootClock.*)")
-            .and()
-            .haveNameNotMatching("io\\.camelredlock\\.component\\..*\\.LeadershipHistory")
             .should()
             .accessTargetWhere(readsAClock())
             .allowEmptyShould(true);

@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 
 /** A way to protect work. Each takes its name from a header. */
+@SuppressWarnings("ImmutableEnumChecker") // The links are lambdas without state.
 enum Feature {
     LOCK("lock step", (r, from, next) -> from.toD("redlock:${header.name}").to(next)),
     POLICY("`RedlockPolicy`", (r, from, next) -> {

@@ -72,6 +72,17 @@ public final class WorkEndSteps implements InterceptStrategy, Ordered {
                 .filter(entered -> repository.equals(entered.consumer.getIdempotentRepository()));
     }
 
+    /** The exchange must go on even if the action throws. */
+    private static AsyncCallback before(AsyncCallback callback, Runnable action) {
+        return done -> {
+            try {
+                action.run();
+            } finally {
+                callback.done(done);
+            }
+        };
+    }
+
     /** One pass through an idempotentConsumer. */
     public static final class Block {
 
@@ -115,13 +126,7 @@ public final class WorkEndSteps implements InterceptStrategy, Ordered {
             Block block = new Block(consumer);
             ENTERING.set(block);
             try {
-                return super.process(exchange, done -> {
-                    try {
-                        block.leave(exchange);
-                    } finally {
-                        callback.done(done);
-                    }
-                });
+                return super.process(exchange, before(callback, () -> block.leave(exchange)));
             } finally {
                 ENTERING.remove();
             }
@@ -139,13 +144,7 @@ public final class WorkEndSteps implements InterceptStrategy, Ordered {
             if (!WorkEnd.isOpenIn(exchange)) {
                 return super.process(exchange, callback);
             }
-            return super.process(exchange, done -> {
-                try {
-                    WorkEnd.afterSend(exchange);
-                } finally {
-                    callback.done(done);
-                }
-            });
+            return super.process(exchange, before(callback, () -> WorkEnd.afterSend(exchange)));
         }
     }
 }
