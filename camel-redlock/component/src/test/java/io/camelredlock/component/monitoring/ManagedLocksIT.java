@@ -103,6 +103,7 @@ final class ManagedLocksIT {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> "succeeded".equals(locks.getJobs().get(0).get("outcome")));
         assertThat(answer).contains("tick " + locks.getJobs().get(0).get("finished"));
+        assertThat((String) console().call(MediaType.TEXT)).contains("Job ", "name=report", "outcome=succeeded");
     }
 
     @Test

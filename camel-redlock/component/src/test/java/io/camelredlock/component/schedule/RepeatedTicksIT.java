@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quartz.JobKey;
 import org.quartz.Scheduler;
 import org.quartz.impl.matchers.GroupMatcher;
 import org.quartz.spi.OperableTrigger;
@@ -192,6 +193,21 @@ final class RepeatedTicksIT extends TwoTickingContexts {
 
         soon().until(() -> !work.entries().isEmpty());
         assertThat(work.entries()).containsExactly(tick);
+    }
+
+    @Test
+    void eachStartByHandIsATickOfItsOwn() throws Exception {
+        first.start(TestRoutes.of(r -> r.from(nightly).to(step).process(shortWork())));
+        Scheduler quartz =
+                first.context.getComponent("quartz", QuartzComponent.class).getScheduler();
+        JobKey job = quartz.getJobKeys(GroupMatcher.anyGroup()).iterator().next();
+
+        quartz.triggerJob(job);
+        soon().until(() -> work.entries().size() == 1);
+        quartz.triggerJob(job);
+        soon().until(() -> work.entries().size() == 2);
+
+        assertThat(work.entries()).doesNotHaveDuplicates().doesNotContain(tick);
     }
 
     @Test

@@ -6,6 +6,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.RouteDefinition;
 
 /** A way in which a route passes an exchange on to the next one. */
+@SuppressWarnings("ImmutableEnumChecker") // The links are lambdas without state.
 enum Shape {
     DIRECT("`direct:`", (r, from, next) -> from.to(next)),
     SEDA("`seda:`", (r, from, next) -> {

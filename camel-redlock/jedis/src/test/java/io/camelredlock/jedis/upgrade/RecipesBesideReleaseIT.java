@@ -1,14 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.upgrade;
 
+import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.recipes.JobStatus;
+import io.camelredlock.core.recipes.Schedule;
+import io.camelredlock.core.recipes.ScheduledJob;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
+import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.internal.topology.Scenarios;
 import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import redis.clients.jedis.resps.AccessControlLogEntry;
 
 /** A member of 0.3.0 and today's understand each other's marks and permits on every topology, with default options. */
 @Tag("slow")
@@ -25,6 +39,10 @@ final class RecipesBesideReleaseIT {
                 .add("three nodes", on(RedisNodes.builder()))
                 .add("Sentinel", on(RedisNodes.builder().sentinel()))
                 .add("Cluster", on(RedisNodes.builder().cluster()))
+                .add(
+                        "a job needs no new permission",
+                        Deployment.of(
+                                EarlierRelease.V0_3_0, RedisNodes.builder().nodes(1), this::repeatATick))
                 .tests();
     }
 
@@ -41,6 +59,34 @@ final class RecipesBesideReleaseIT {
             assertThat(current.ask("raise 9")).isEqualTo("9");
             assertThat(released.ask("raise 8")).isEqualTo("9");
         });
+    }
+
+    /** A run that was cut off and its repeat use every mark of a job. */
+    private void repeatATick(Deployment deployment) {
+        JedisOptions login = JedisOptions.builder()
+                .nodes(deployment.nodes().addresses())
+                .username("worker")
+                .password("password")
+                .build();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        AtomicInteger runs = new AtomicInteger();
+        try (Redlock redlock = Engines.connected(JedisRedlock.connect(login, RedlockOptions.defaults()));
+                ScheduledJob job = new ScheduledJob(redlock, "report", Schedule.every(Duration.ofDays(3_650)))) {
+            job.start(threads, run -> {
+                if (runs.incrementAndGet() == 1) {
+                    throw new InterruptedException("cuts the run off");
+                }
+            });
+            job.runAgain();
+
+            eventually().until(() -> job.status().outcome() == JobStatus.Outcome.SUCCEEDED && runs.get() == 2);
+        } finally {
+            threads.shutdown();
+        }
+        assertThat(deployment.nodes().get(0).ask(jedis -> jedis.aclLog()).stream()
+                        .map(AccessControlLogEntry::getObject))
+                .as("refused commands")
+                .isEmpty();
     }
 
     private static void shareMarks(VersionedMember writer, VersionedMember reader) {
