@@ -10,6 +10,7 @@ import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
@@ -48,7 +49,7 @@ class ShapeMatrixIT {
     private final List<ProducerTemplate> senders = new ArrayList<>();
     private final List<Redlock> engines = new ArrayList<>();
     private final Map<String, Ledger> ledgers = new ConcurrentHashMap<>();
-    private final Date tick = new Date();
+    private final Date tick = Date.from(Instant.now());
 
     @TestFactory
     List<DynamicTest> everyCaseKeepsThePromises() throws Exception {
