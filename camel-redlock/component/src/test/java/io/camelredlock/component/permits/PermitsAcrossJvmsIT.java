@@ -60,8 +60,9 @@ final class PermitsAcrossJvmsIT {
             IntStream.range(0, 5).forEach(permit -> events.add(new Event(0, "leaves", killed)));
             // No key of the victim lasts longer than one ttl from now.
             assertThat(nodes.stream()
-                            .flatMap(node ->
-                                    node.keys("redlock:*partner*").stream().map(node::pttl)))
+                            .flatMap(node -> node.keys("*redlock:*partner*").stream()
+                                    .filter(key -> !key.endsWith(":meta"))
+                                    .map(node::pttl)))
                     .isNotEmpty()
                     .allMatch(millis -> millis != -1 && millis <= PermitJvm.TTL.toMillis());
             soon().alias("five inside again").until(() -> mostInside(killed + 1) == 5);
