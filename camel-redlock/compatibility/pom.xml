@@ -335,6 +335,8 @@
             <configuration>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
+                <!-- The tests of the starter expect cron: on the scheduler of Spring, and Camel would prefer Quartz. -->
+                <classpathDependencyExclude>org.apache.camel:camel-quartz</classpathDependencyExclude>
               </classpathDependencyExcludes>
             </configuration>
           </plugin>
@@ -442,6 +444,8 @@
             <configuration>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
+                <!-- The tests of the starter expect cron: on the scheduler of Spring, and Camel would prefer Quartz. -->
+                <classpathDependencyExclude>org.apache.camel:camel-quartz</classpathDependencyExclude>
               </classpathDependencyExcludes>
             </configuration>
           </plugin>
