@@ -99,10 +99,8 @@ final class OncePerTickIT {
                             .act("runAgain", "report", null, null, null)
                             .getStatus())
                     .isEqualTo(403);
-            assertThat(new RedlockActuatorEndpoint(camel, true)
-                            .act("runAgain", "report", null, null, null)
-                            .getStatus())
-                    .isEqualTo(200);
+            var answer = new RedlockActuatorEndpoint(camel, true).act("runAgain", "report", null, null, null);
+            assertThat(answer.getStatus()).as("%s", answer.getBody()).isEqualTo(200);
             await().atMost(Duration.ofSeconds(60))
                     .until(() ->
                             admin.overview().toString().matches(".*name=report, finished=[^,]+, outcome=succeeded.*"));
