@@ -534,7 +534,7 @@
         <skipTests>true</skipTests>
       </properties>
     </profile>
-    <!-- Adds sources and Javadoc: see src-docs/releasing.md. -->
+    <!-- Adds sources and Javadoc: see src-docs/internals/releasing.md. -->
     <profile>
       <id>release</id>
       <properties>

@@ -255,7 +255,7 @@
     </plugins>
   </build>
 
-  <!-- See src-docs/compatibility.md. -->
+  <!-- See src-docs/reference/versions.md. -->
   <profiles>
     <profile>
       <id>camel-4.14</id>

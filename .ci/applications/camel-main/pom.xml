@@ -5,7 +5,7 @@
   <groupId>application</groupId>
   <artifactId>camel-main</artifactId>
   <version>1</version>
-  <description>The application of src-docs/camel-main.md</description>
+  <description>The application of src-docs/start/camel-main.md</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

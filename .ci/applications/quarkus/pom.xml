@@ -5,7 +5,7 @@
   <groupId>application</groupId>
   <artifactId>quarkus</artifactId>
   <version>1</version>
-  <description>The application of src-docs/quarkus.md</description>
+  <description>The application of src-docs/start/quarkus.md</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

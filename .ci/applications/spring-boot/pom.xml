@@ -12,7 +12,7 @@
   <groupId>application</groupId>
   <artifactId>spring-boot</artifactId>
   <version>1</version>
-  <description>The application of src-docs/spring-boot.md</description>
+  <description>The application of src-docs/start/spring-boot.md</description>
 
   <properties>
     <camel.version>4.18.0</camel.version>

@@ -33,15 +33,15 @@ final class PagesTest {
     @Test
     void readmeLinksEveryPage() {
         assertThat(Repository.read(Repository.ROOT.resolve("README.md")))
-                .contains(Repository.files("src-docs/*.md")
-                        .map(page -> "(src-docs/" + page.getFileName())
+                .contains(Repository.files("src-docs/**.md")
+                        .map(page -> "(" + Repository.ROOT.relativize(page))
                         .toList());
     }
 
     @Test
     void citedRulesAreDefined() {
         Pattern rule = Pattern.compile("\\bS-[A-Z]\\d*\\b");
-        List<String> defined = ManualPage.of(Repository.ROOT.resolve("src-docs/safety.md"))
+        List<String> defined = ManualPage.of(Repository.ROOT.resolve("src-docs/internals/protocol.md"))
                 .find("(?m)^(?:### |\\* \\*\\*)(" + rule + ")")
                 .toList();
         List<String> cited = Repository.files("**.{java,lua,md,adoc}")

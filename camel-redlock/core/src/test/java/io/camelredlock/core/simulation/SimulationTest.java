@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the engine on independent servers under random faults in virtual time. The tests of the Jedis module run the other schedules.
- * {@code src-docs/simulation.md} shows how to select schedules and replay a seed.
+ * {@code src-docs/internals/simulation.md} shows how to select schedules and replay a seed.
  */
 @ExtendWith(MutedLog.class)
 class SimulationTest {

@@ -147,7 +147,7 @@ class PermissionsIT extends SingleNodeFixture {
     /** The ACL rules of the manual, which error messages repeat. */
     private static String documented() {
         String line;
-        try (Stream<String> manual = Files.lines(Path.of("../../src-docs/redis.md"))) {
+        try (Stream<String> manual = Files.lines(Path.of("../../src-docs/redis/connect.md"))) {
             line = manual.filter(each -> each.startsWith("ACL SETUSER"))
                     .findFirst()
                     .orElseThrow();

@@ -96,7 +96,7 @@ class WitnessAccessIT {
     }
 
     private static void runManual(String start, List<RedisNode> servers) throws IOException {
-        for (String line : Files.readAllLines(Path.of("../../src-docs/redis.md"))) {
+        for (String line : Files.readAllLines(Path.of("../../src-docs/redis/connect.md"))) {
             if (line.startsWith("ACL SETUSER " + start)) {
                 servers.forEach(server ->
                         server.command("ACL", line.substring("ACL ".length()).split(" ")));
