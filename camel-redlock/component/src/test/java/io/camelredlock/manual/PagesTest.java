@@ -42,7 +42,7 @@ final class PagesTest {
     void citedRulesAreDefined() {
         Pattern rule = Pattern.compile("\\bS-[A-Z]\\d*\\b");
         List<String> defined = ManualPage.of(Repository.ROOT.resolve("src-docs/internals/protocol.md"))
-                .find("(?m)^(?:### |\\* \\*\\*)(" + rule + ")")
+                .find("(?m)^(?:## |\\* \\*\\*)(" + rule + ")")
                 .toList();
         List<String> cited = Repository.files("**.{java,lua,md,adoc}")
                 .flatMap(file -> rule.matcher(Repository.read(file)).results())
