@@ -1,7 +1,25 @@
 # Alert rules for Prometheus, on the meters a cluster service registers with Micrometer.
+#
+# A ServiceMonitor puts the Kubernetes namespace and Service into the labels namespace and service, and renames the tags of those
+# names to exported_namespace and exported_service. The rules work with either form, and keep Kubernetes namespaces apart.
+# Members elect across Services, as in a blue-green deployment, so the rules about leaders and overdue jobs ignore the Service.
 groups:
   - name: redlock
     rules:
+      - alert: RedlockNoMember
+        # The first part notices a job that has gone, for a day. The second notices that no job has members.
+        expr: >-
+          group by (job, namespace, service, exported_service) (max_over_time(redlock_quorum[1d]))
+          unless group by (job, namespace, service, exported_service) (redlock_quorum)
+          or absent_over_time(redlock_quorum[1d]) unless on () redlock_leader
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'No member of {{ or $labels.job "any job" }} reports'
+          description: >-
+            Either no member runs and all their work stands still, or Prometheus cannot scrape them and the other alerts cannot fire.
+            If you have retired the application, silence this alert for a day.
       - alert: RedlockNoQuorum
         expr: redlock_quorum == 0
         for: 1m
@@ -19,46 +37,52 @@ groups:
           summary: "{{ $labels.instance }} misses votes of Redis nodes"
           description: The member still has a quorum, but tolerates fewer node failures.
       - alert: RedlockNobodyLeads
-        expr: sum by (service, namespace) (redlock_leader) == 0
+        expr: >-
+          max by (namespace, exported_namespace, service) (redlock_leader{exported_service=""}) == 0
+          or max by (namespace, exported_namespace, exported_service) (redlock_leader{exported_service!=""}) == 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "Nobody leads {{ $labels.namespace }}"
+          summary: "Nobody leads {{ or $labels.exported_namespace $labels.namespace }}"
           description: No member has led for a minute; the work of this namespace stands still.
       - alert: RedlockSeveralLead
-        expr: sum by (service, namespace) (redlock_leader) > 1
+        # A member that belongs to two Services is scraped twice, and must count once.
+        expr: >-
+          sum by (namespace, exported_namespace, service) (redlock_leader{exported_service=""}) > 1
+          or sum by (namespace, exported_namespace, exported_service)
+          (max without (service, job, endpoint) (redlock_leader{exported_service!=""})) > 1
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "Several members lead {{ $labels.namespace }}"
+          summary: "Several members lead {{ or $labels.exported_namespace $labels.namespace }}"
           description: >-
             Longer than the members are scraped apart. Either they do not share their nodes or keyPrefix, or the nodes forgot;
             unrelated applications that use the same namespace on different nodes need different service ids.
       - alert: RedlockLeadershipFlaps
-        expr: sum by (service, namespace) (increase(redlock_transitions_total[15m])) > 6
+        expr: sum by (namespace, exported_namespace, service, exported_service) (increase(redlock_transitions_total[15m])) > 6
         labels:
           severity: warning
         annotations:
-          summary: "The leadership of {{ $labels.namespace }} changes often"
+          summary: "The leadership of {{ or $labels.exported_namespace $labels.namespace }} changes often"
           description: Look for nodes that answer late, and for members that pause for longer than their ttl allows.
       - alert: RedlockLeaseLost
-        expr: sum by (service, reason) (increase(redlock_losses_total[5m])) > 0
+        expr: sum by (namespace, service, exported_service, reason) (increase(redlock_losses_total[5m])) > 0
         labels:
           severity: warning
         annotations:
           summary: "Leases were lost: {{ $labels.reason }}"
           description: Work may have continued without its lease. Make sure that the systems it writes to check the fencing token.
       - alert: RedlockAttemptsGaveUp
-        expr: sum by (service, cause) (increase(redlock_takeover_pending_total[5m])) > 0
+        expr: sum by (namespace, service, exported_service, cause) (increase(redlock_takeover_pending_total[5m])) > 0
         labels:
           severity: warning
         annotations:
           summary: "Callers gave up before a takeover wait: {{ $labels.cause }}"
           description: Their work did not run. Give such steps a timeout that is longer than the wait.
       - alert: RedlockExtensionsFail
-        expr: sum by (instance, service) (rate(redlock_rounds_seconds_count{verb="extend", result="no_quorum"}[5m])) > 0
+        expr: sum by (instance, namespace, service, exported_service) (rate(redlock_rounds_seconds_count{verb="extend", result="no_quorum"}[5m])) > 0
         for: 2m
         labels:
           severity: warning
@@ -67,8 +91,8 @@ groups:
           description: The engine retries each extension, and loses the lease if none succeeds before the deadline.
       - alert: RedlockVotesSlow
         expr: >-
-          sum by (instance, node) (rate(redlock_votes_seconds_sum{outcome="granted"}[5m]))
-          / sum by (instance, node) (rate(redlock_votes_seconds_count{outcome="granted"}[5m])) > 0.1
+          sum by (instance, namespace, service, exported_service, node) (rate(redlock_votes_seconds_sum{outcome="granted"}[5m]))
+          / sum by (instance, namespace, service, exported_service, node) (rate(redlock_votes_seconds_count{outcome="granted"}[5m])) > 0.1
         for: 5m
         labels:
           severity: warning
@@ -83,7 +107,7 @@ groups:
           summary: "{{ $labels.instance }} has held a lock for over an hour"
           description: The holder may be stuck. The actuator endpoint, the MBean and the console name the lock and its route. Raise this limit if your jobs take longer.
       - alert: RedlockLocksTimeOut
-        expr: sum by (service) (increase(redlock_lock_wait_seconds_count{result="timed_out"}[5m])) > 0
+        expr: sum by (namespace, service, exported_service) (increase(redlock_lock_wait_seconds_count{result="timed_out"}[5m])) > 0
         for: 10m
         labels:
           severity: warning
@@ -91,14 +115,14 @@ groups:
           summary: "Callers keep timing out while they wait for locks"
           description: Their work did not run. Look for a stuck holder, or raise the option timeout.
       - alert: RedlockTickFailed
-        expr: sum by (service, name) (increase(redlock_ticks_total{result="failed"}[15m])) > 0
+        expr: sum by (namespace, service, exported_service, name) (increase(redlock_ticks_total{result="failed"}[15m])) > 0
         labels:
           severity: warning
         annotations:
           summary: "A run of the schedule {{ $labels.name }} failed"
           description: A member repeats it only if a stop or a lost lock cut it off. The log of the member that ran it has the reason.
       - alert: RedlockTickDropped
-        expr: sum by (service, name) (increase(redlock_ticks_total{result="dropped"}[15m])) > 0
+        expr: sum by (namespace, service, exported_service, name) (increase(redlock_ticks_total{result="dropped"}[15m])) > 0
         labels:
           severity: warning
         annotations:
@@ -106,14 +130,16 @@ groups:
           description: No member ran it. Either the job takes longer than its interval, Redis was unreachable, or no member was running.
       - alert: RedlockJobOverdue
         # Looks back a day, so that it also fires while no member runs.
-        expr: time() - max by (service, name) (max_over_time(redlock_tick_due_seconds[1d])) > 600
+        expr: >-
+          time() - max by (namespace, service, name) (max_over_time(redlock_tick_due_seconds{exported_service=""}[1d])) > 600
+          or time() - max by (namespace, exported_service, name) (max_over_time(redlock_tick_due_seconds{exported_service!=""}[1d])) > 600
         labels:
           severity: warning
         annotations:
           summary: "The job {{ $labels.name }} is overdue"
           description: Its tick has not begun ten minutes after its time. Either no member runs, the previous run hangs, or Redis is unreachable.
       - alert: RedlockMarkUnwritten
-        expr: sum by (service, name) (increase(redlock_once_unwritten_total[15m])) > 0
+        expr: sum by (namespace, service, exported_service, name) (increase(redlock_once_unwritten_total[15m])) > 0
         labels:
           severity: warning
         annotations:

@@ -254,13 +254,13 @@ final class MetersIT {
         return found("\\b(redlock_\\w+)", text);
     }
 
-    /** Includes the labels that Prometheus adds to each sample. */
+    /** Includes the labels that Prometheus adds to each sample, and those that it renames on Kubernetes. */
     private Set<String> labels() {
         Set<String> labels = registry.getMeters().stream()
                 .flatMap(meter -> meter.getId().getTags().stream())
                 .map(tag -> tag.getKey())
                 .collect(Collectors.toCollection(TreeSet::new));
-        labels.add("instance");
+        labels.addAll(Set.of("instance", "job", "exported_namespace", "exported_service"));
         return labels;
     }
 
