@@ -37,7 +37,7 @@ final class DayInTheLifeIT {
     /** Allows for a ttl and a takeover wait on a busy machine. */
     private static final Duration LONGEST = Duration.ofSeconds(90);
 
-    private static final String GAIN = "INFO Leader of 'orders', * ms left, fencing token *";
+    private static final String GAIN = "INFO This member is now the leader of 'orders' (fencing token *)";
     private static final String OUTAGE = "WARN Node 127.0.0.1:* gives no vote: *";
     private static final String RECOVERY = "INFO Node 127.0.0.1:* votes again";
 

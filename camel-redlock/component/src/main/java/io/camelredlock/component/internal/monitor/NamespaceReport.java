@@ -61,7 +61,7 @@ public record NamespaceReport(
     @Override
     public String toString() {
         String term = role == Role.LEADER
-                ? validityMillis + " ms left, fencing token " + fencingToken
+                ? "fencing token " + fencingToken + ", lease lasts " + validityMillis + " ms unless it is extended"
                 : "leader " + (leader.isEmpty() ? "unknown" : leader);
         String age = leader.isEmpty() ? "" : ", has led for " + leaderAgeMillis / 1000 + " s";
         String idle = idleRoutes.isEmpty() ? "" : ", ROUTES NOT STARTED " + idleRoutes;
