@@ -10,9 +10,8 @@
   </parent>
 
   <groupId>application</groupId>
-  <artifactId>spring-boot</artifactId>
+  <artifactId>shop</artifactId>
   <version>1</version>
-  <description>The application of src-docs/start/spring-boot.md</description>
 
   <properties>
     <camel.version>4.18.0</camel.version>
@@ -56,6 +55,10 @@
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-master</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-quartz</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package application;
 
+import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** Processes orders on the leader, each under its lock. */
 @SpringBootApplication
 public class Application extends RouteBuilder {
 
@@ -15,8 +15,14 @@ public class Application extends RouteBuilder {
 
     @Override
     public void configure() {
-        from("master:orders:timer:orders?period=200")
-                .toD("redlock:order-${exchangeProperty.CamelTimerCounter}")
-                .log("Lock taken, token ${header.CamelRedlockFencingToken}");
+        // Only the leader of "inbox" polls the folder.
+        from("master:inbox:file:{{inbox}}?move=done")
+                .routePolicy(new RedlockLeadershipPolicy())
+                .log("Importing ${file:name}");
+
+        // All members fire at night, and one of them does the work.
+        from("quartz:report?cron={{report.cron}}&trigger.timeZone=Europe/Berlin")
+                .to("redlock:report?operation=oncePerTick&catchUp=6h")
+                .log("Writing the report");
     }
 }

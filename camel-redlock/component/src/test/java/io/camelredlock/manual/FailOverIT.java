@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The manual's test of a fail-over. A takeover wait would outlast Awaitility's limit of 10 s. */
+/** The manual's tests of a fail-over. A takeover wait would outlast Awaitility's limit of 10 s. */
 final class FailOverIT {
 
     private final List<String> polls = new CopyOnWriteArrayList<>();
@@ -21,8 +24,8 @@ final class FailOverIT {
     @Test
     void theSecondMemberTakesOver() throws Exception {
         try (RedisNodes redis = RedisNodes.start(1);
-                CamelContext first = member("first", redis);
-                CamelContext second = member("second", redis)) {
+                CamelContext first = member("first", redis.addresses());
+                CamelContext second = member("second", redis.addresses())) {
             first.start();
             await().until(() -> polls.contains("first"));
             second.start();
@@ -34,9 +37,10 @@ final class FailOverIT {
         }
     }
 
-    private CamelContext member(String name, RedisNodes redis) throws Exception {
+    private CamelContext member(String name, String nodes) throws Exception {
         RedlockClusterService cluster = new RedlockClusterService();
-        cluster.setNodes(redis.addresses());
+        cluster.setNodes(nodes);
+        cluster.setClusterId("shop"); // lets members reach one Redis under different addresses
         cluster.setKeyPrefix("shop:");
         CamelContext camel = new DefaultCamelContext();
         camel.addService(cluster);
@@ -45,5 +49,23 @@ final class FailOverIT {
                 routes ->
                         routes.from("master:inbox:timer:poll?delay=0&period=50").process(exchange -> polls.add(name)));
         return camel;
+    }
+
+    @Tag("slow")
+    @Test
+    void theSecondMemberTakesOverFromOneThatIsCutOff() throws Exception {
+        try (RedisNodes redis = RedisNodes.start(1);
+                NodeLinks links = redis.links();
+                CamelContext first = member("first", links.addresses());
+                CamelContext second = member("second", redis.addresses())) {
+            first.start();
+            await().until(() -> polls.contains("first"));
+            second.start();
+            await().until(second.hasService(RedlockClusterService.class).redlock()::hasQuorum);
+
+            links.cut();
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> polls.contains("second"));
+        }
     }
 }

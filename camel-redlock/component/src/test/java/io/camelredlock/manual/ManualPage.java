@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,6 +16,9 @@ record ManualPage(Path file, String text) {
     private static final Pattern BLOCK =
             Pattern.compile("(?m)^(.*)\\n *(?:```|\\[source,)(\\w*)(?:]\\n----)?\\n((?s:.*?))^ *(?:```|----)$");
 
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?:src-docs|camel-redlock/component/src/main/docs)/[\\w/-]+\\.(?:md|adoc)(?:#[\\w-]+)?");
+
     static ManualPage of(Path file) {
         return new ManualPage(file, Repository.read(file));
     }
@@ -23,14 +27,40 @@ record ManualPage(Path file, String text) {
         return Repository.files("**.{md,adoc}").map(ManualPage::of);
     }
 
-    /** Blocks that are not part of the source that they name, and that the page does not admit to be untested. */
-    List<Snippet> unprovenSnippets() {
-        boolean warnsReader = prose().toLowerCase(Locale.ROOT).contains("untested");
+    static ManualPage of(String pathFromRoot) {
+        return of(Repository.ROOT.resolve(pathFromRoot));
+    }
+
+    static Stream<ManualPage> guides() {
+        return Repository.files("src-docs/guides/*.md").map(ManualPage::of);
+    }
+
+    /** The blocks with code, as opposed to commands, output and diagrams. */
+    Stream<Snippet> snippets() {
         return BLOCK.matcher(text)
                 .results()
                 .map(block -> new Snippet(block.group(1), block.group(2), block.group(3)))
-                .filter(Snippet::isCode)
-                .filter(snippet -> snippet.isMarkedUntested() ? !warnsReader : !snippet.isInItsSource())
+                .filter(Snippet::isCode);
+    }
+
+    /** Blocks that are not part of a source that the build runs. */
+    List<Snippet> unprovenSnippets() {
+        return snippets().filter(snippet -> !snippet.isInItsSource()).toList();
+    }
+
+    /** Counts as {@code wc -w} does, so code and the bars of tables count too. */
+    long words() {
+        return Pattern.compile("\\S+").matcher(text).results().count();
+    }
+
+    /** The pages that a source file names by their path from the root, and that lack the file or the anchor. */
+    static List<String> deadReferences(String source) {
+        ManualPage readme = of("README.md");
+        return REFERENCE
+                .matcher(source)
+                .results()
+                .map(MatchResult::group)
+                .filter(link -> !readme.resolves(link))
                 .toList();
     }
 

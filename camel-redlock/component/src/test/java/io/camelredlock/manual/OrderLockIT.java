@@ -3,38 +3,17 @@ package io.camelredlock.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.core.QuorumUnreachableException;
-import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.testkit.RedisNodes;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 import org.apache.camel.Processor;
-import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
 
 /** Runs the manual's lock per order with default options. */
-final class OrderLockIT extends RouteBuilder {
-
-    @Override
-    public void configure() {
-        onException(LockNotAcquiredException.class)
-                .handled(true)
-                .setHeader(Exchange.HTTP_RESPONSE_CODE, constant(409))
-                .setBody(constant("Somebody else is changing this order. Try again."));
-
-        onException(QuorumUnreachableException.class, TakeoverPendingException.class)
-                .handled(true)
-                .setHeader(Exchange.HTTP_RESPONSE_CODE, constant(503))
-                .setBody(constant("Orders cannot be changed right now."));
-
-        from("direct:change-order")
-                .toD("redlock:order-${header.orderId}?timeout=2s")
-                .to("bean:orders");
-    }
+final class OrderLockIT {
 
     @Test
     void answersWhetherTheOrderIsFreeTakenOrUnreachable() throws Exception {
@@ -45,7 +24,7 @@ final class OrderLockIT extends RouteBuilder {
             camel.addService(cluster);
             camel.getRegistry().bind("orders", (Processor)
                     exchange -> exchange.getIn().setHeader(Exchange.HTTP_RESPONSE_CODE, 200));
-            camel.addRoutes(this);
+            camel.addRoutes(new ChangeOrderRoute());
             camel.start();
             assertThat(change(camel, 8)).isEqualTo(200);
 

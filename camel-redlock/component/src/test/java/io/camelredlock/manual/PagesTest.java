@@ -3,12 +3,15 @@ package io.camelredlock.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keeps the pages and the code in step. */
 final class PagesTest {
@@ -30,6 +33,61 @@ final class PagesTest {
         assertThat(page.missingFiles()).as("missing files in %s", page).isEmpty();
     }
 
+    /** {@code EarlierRelease} names pages in the history of the project. */
+    @Test
+    void sourcesNameOnlyPagesThatExist() {
+        List<Path> sources = Repository.files("{**.java,**.lua,**.xml,**.yaml,**.json,**.properties,.ci/*}")
+                .filter(file -> !file.endsWith("EarlierRelease.java"))
+                .toList();
+
+        assertThat(sources)
+                .contains(Repository.ROOT.resolve(".ci/run"), Repository.ROOT.resolve("pom.xml"))
+                .allSatisfy(file -> assertThat(ManualPage.deadReferences(Repository.read(file)))
+                        .as("pages named in %s", file)
+                        .isEmpty());
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.camelredlock.manual.ManualPage#guides")
+    void guidesHaveOneShape(ManualPage guide) {
+        assertThat(guide.text()).as("the need, right below the title").containsPattern("\\A# .+\\n\\n\\w");
+        assertThat(guide.find("(?m)^## (.+)")).containsExactly("Dependency", "Sample", "What a fault does", "Limits");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring-boot"})
+    void firstDeploymentIsShortAndComplete(String runtime) {
+        List<ManualPage> pages = Stream.of(
+                        "start/" + runtime, "guides/poller", "guides/nightly-job", "operate/production")
+                .map(name -> ManualPage.of("src-docs/" + name + ".md"))
+                .toList();
+
+        long words = ManualPage.of("README.md").words()
+                + pages.stream().mapToLong(ManualPage::words).sum();
+        assertThat(words).isLessThanOrEqualTo(4_000);
+        assertThat(pages.get(0).snippets()).map(Snippet::language).contains("xml", "java", "properties");
+        assertThat(pages.stream().flatMap(ManualPage::snippets)).allMatch(Snippet::isWholeFile, "shows a whole file");
+    }
+
+    @Test
+    void contributorsFindEveryPackage() {
+        String page = ManualPage.of("src-docs/internals/contributing.md").text();
+
+        for (String module : List.of("core", "jedis", "component", "testkit")) {
+            String row = page.lines()
+                    .filter(line -> line.startsWith("| `" + module + "` |"))
+                    .findFirst()
+                    .orElseThrow();
+            List<String> packages = Repository.files("camel-redlock/" + module + "/src/main/java/**/internal/*/*.java")
+                    .map(file -> "`" + file.getParent().getFileName() + "`")
+                    .distinct()
+                    .toList();
+            assertThat(row.substring(row.lastIndexOf("| `") + 2, row.length() - 2)
+                            .split(", "))
+                    .containsExactlyInAnyOrderElementsOf(packages);
+        }
+    }
+
     @Test
     void readmeLinksEveryPage() {
         assertThat(Repository.read(Repository.ROOT.resolve("README.md")))
@@ -41,7 +99,7 @@ final class PagesTest {
     @Test
     void citedRulesAreDefined() {
         Pattern rule = Pattern.compile("\\bS-[A-Z]\\d*\\b");
-        List<String> defined = ManualPage.of(Repository.ROOT.resolve("src-docs/internals/protocol.md"))
+        List<String> defined = ManualPage.of("src-docs/internals/protocol.md")
                 .find("(?m)^(?:## |\\* \\*\\*)(" + rule + ")")
                 .toList();
         List<String> cited = Repository.files("**.{java,lua,md,adoc}")
@@ -69,15 +127,16 @@ final class PagesTest {
                 ```java
                 unmarked
                 ```
-                <!-- untested: only this comment says so -->
+                <!-- from: README.md -->
                 ```yaml
-                concealed
+                ## Run it
                 ```
                 """);
 
         assertThat(page.unprovenSnippets())
                 .map(Snippet::code)
-                .containsExactly("changed\n", "unmarked\n", "concealed\n");
+                .containsExactly("changed\n", "unmarked\n", "## Run it\n");
+        assertThat(page.snippets()).noneMatch(Snippet::isWholeFile);
     }
 
     @Test
@@ -89,6 +148,9 @@ final class PagesTest {
 
         assertThat(page.brokenLinks()).containsExactly("README.md#gone", "gone.md", "#gone");
         assertThat(page.missingFiles()).containsExactly(".ci/gone", "GoneIT", "gone/Snippet.java");
+        String waits = "src-docs/redis/waits.md";
+        assertThat(ManualPage.deadReferences("See " + waits + "#eviction, or " + waits + "#gone."))
+                .containsExactly(waits + "#gone");
     }
 
     private static ManualPage page(String text) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Processor;
-import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -75,19 +73,8 @@ final class PollerIT {
                         ? " row " + row.get("id")
                         : " file " + exchange.getIn().getBody(String.class))));
         camel.addService(cluster);
-        camel.addRoutes(new RouteBuilder() {
-            @Override
-            public void configure() {
-                from("master:inbox:file:{{inbox}}?move=done")
-                        .routePolicy(new RedlockLeadershipPolicy())
-                        .to("bean:importer");
-
-                from("master:orders:sql:select * from orders where not done"
-                                + "?onConsume=update orders set done = true where id = :#id")
-                        .routePolicy(new RedlockLeadershipPolicy())
-                        .to("bean:importer");
-            }
-        });
+        camel.addRoutes(new InboxRoute());
+        camel.addRoutes(new OrdersTableRoute());
         return camel;
     }
 }

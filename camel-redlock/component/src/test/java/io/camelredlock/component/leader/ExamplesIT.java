@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.leader;
 
-import static io.camelredlock.component.Internals.viewsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -92,7 +91,7 @@ final class ExamplesIT {
         try {
             await().atMost(SOON).until(() -> journal.has("works"));
             RedlockClusterService service = main.getCamelContext().hasService(RedlockClusterService.class);
-            assertThat(viewsOf(service).member().id()).startsWith("orders-");
+            assertThat(service.getKeyPrefix()).isEqualTo("redlock-shop:");
         } finally {
             main.stop();
         }

@@ -5,11 +5,12 @@ import static io.camelredlock.component.repository.TwoOnceMembers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockComponent;
-import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.Once;
+import io.camelredlock.manual.FilesOnceRoute;
+import io.camelredlock.manual.MessagesOnceRoute;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.apache.camel.Processor;
-import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,29 +61,11 @@ final class OnceExamplesIT {
         main.stop();
     }
 
-    private static final class Messages extends RouteBuilder {
-        @Override
-        public void configure() {
-            RedlockIdempotentRepository once = new RedlockIdempotentRepository("orders");
-            from("{{orders}}").idempotentConsumer(header("orderId"), once).to("bean:work");
-        }
-    }
-
-    private static final class Inbox extends RouteBuilder {
-        @Override
-        public void configure() {
-            bindToRegistry("once", new RedlockIdempotentRepository("inbox"));
-            from("file:{{inbox}}?readLock=idempotent&idempotentRepository=#once"
-                            + "&idempotentKey=${file:name}-${file:size}-${file:modified}")
-                    .to("bean:work");
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"java", "yaml", "xml", "properties"})
     void aMessageThatComesTwiceRunsOnce(String language, RedisNodes nodes) {
         switch (language) {
-            case "java" -> main.configure().addRoutesBuilder(new Messages());
+            case "java" -> main.configure().addRoutesBuilder(new MessagesOnceRoute());
             case "properties" -> {
                 main.setPropertyPlaceholderLocations("classpath:examples/once/message.properties");
                 main.configure()
@@ -109,7 +91,7 @@ final class OnceExamplesIT {
     void aFileIsProcessedAndMarked(String language, RedisNodes nodes) throws IOException {
         Files.writeString(inbox.resolve("a.txt"), "text");
         if (language.equals("java")) {
-            main.configure().addRoutesBuilder(new Inbox());
+            main.configure().addRoutesBuilder(new FilesOnceRoute());
         } else {
             main.configure().withRoutesIncludePattern("classpath:examples/once/file.yaml");
         }
@@ -122,7 +104,7 @@ final class OnceExamplesIT {
 
     @Test
     void anOperatorLooksUpAndForgetsAKey() throws JMException {
-        main.configure().withName("operated").addRoutesBuilder(new Messages());
+        main.configure().withName("operated").addRoutesBuilder(new MessagesOnceRoute());
         main.start();
         List.of("7", "8", "7").forEach(this::order);
         ObjectName name = new ObjectName("org.apache.camel:context=operated,type=redlock,repository=\"orders\"");

@@ -17,7 +17,7 @@ class NightlyReport {
         this.redlock = redlock;
     }
 
-    @Scheduled(cron = "0 0 2 * * *")
+    @Scheduled(cron = "0 0 4 * * *")
     void run() throws Exception {
         redlock.use(redlock.request("report").timeout(Duration.ZERO), (lease, signal) -> write());
     }

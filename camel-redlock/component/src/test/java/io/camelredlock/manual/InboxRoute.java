@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import org.apache.camel.builder.RouteBuilder;
+
+public class InboxRoute extends RouteBuilder {
+
+    @Override
+    public void configure() {
+        from("master:inbox:file:{{inbox}}?move=done")
+                .routePolicy(new RedlockLeadershipPolicy())
+                .to("bean:importer");
+    }
+}

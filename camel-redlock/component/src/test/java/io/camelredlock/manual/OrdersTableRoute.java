@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import org.apache.camel.builder.RouteBuilder;
+
+public class OrdersTableRoute extends RouteBuilder {
+
+    @Override
+    public void configure() {
+        from("master:orders:sql:select * from orders where not done"
+                        + "?onConsume=update orders set done = true where id = :#id")
+                .routePolicy(new RedlockLeadershipPolicy())
+                .to("bean:importer");
+    }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockAdmin;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.camel.CamelContext;
+import org.apache.camel.builder.RouteBuilder;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
+import org.springframework.test.annotation.DirtiesContext;
+
+/** Runs the manual's scheduled method and its repository bean. */
+@SpringBootTest(properties = "camel.cluster.redlock.nodes=embedded")
+@DirtiesContext
+class BeansIT {
+
+    private static final Duration SOON = Duration.ofSeconds(60);
+
+    @SpringBootConfiguration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import({NightlyReport.class, Repositories.class})
+    static class Application extends RouteBuilder {
+
+        private final AtomicInteger delivered = new AtomicInteger();
+        private final AtomicInteger processed = new AtomicInteger();
+
+        @Override
+        public void configure() {
+            from("timer:orders?delay=0&period=10&repeatCount=3")
+                    .idempotentConsumer(constant("order-7"))
+                    .idempotentRepository("once")
+                    .process(exchange -> processed.incrementAndGet())
+                    .end()
+                    .process(exchange -> delivered.incrementAndGet());
+        }
+    }
+
+    @Test
+    void theRepositorySkipsDuplicates(@Autowired Application application) {
+        await().atMost(SOON).until(() -> application.delivered.get() == 3);
+
+        assertThat(application.processed).hasValue(1);
+    }
+
+    @Test
+    void theScheduledMethodIsAJob(@Autowired CamelContext camel) {
+        RedlockAdmin admin = new RedlockAdmin(camel, null, "a test");
+        await().atMost(SOON).ignoreExceptions().until(() -> admin.runAgain("report") != null);
+
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(admin.overview().toString())
+                        .containsPattern("name=report, finished=[^,]*, outcome=succeeded"));
+    }
+}
