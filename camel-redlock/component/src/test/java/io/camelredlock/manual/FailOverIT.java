@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -54,18 +55,19 @@ final class FailOverIT {
     @Tag("slow")
     @Test
     void theSecondMemberTakesOverFromOneThatIsCutOff() throws Exception {
+        ConditionFactory soon = await().atMost(Duration.ofMinutes(1));
         try (RedisNodes redis = RedisNodes.start(1);
                 NodeLinks links = redis.links();
                 CamelContext first = member("first", links.addresses());
                 CamelContext second = member("second", redis.addresses())) {
             first.start();
-            await().until(() -> polls.contains("first"));
+            soon.until(() -> polls.contains("first"));
             second.start();
-            await().until(second.hasService(RedlockClusterService.class).redlock()::hasQuorum);
+            soon.until(second.hasService(RedlockClusterService.class).redlock()::hasQuorum);
 
             links.cut();
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> polls.contains("second"));
+            soon.until(() -> polls.contains("second"));
         }
     }
 }
