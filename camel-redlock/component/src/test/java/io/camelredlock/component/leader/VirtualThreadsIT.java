@@ -57,6 +57,7 @@ class VirtualThreadsIT {
             RouteBuilder.addRoutes(camel, routes -> {
                 routes.onException(Exception.class).process(failed -> System.out.println(RESULT + "failed"));
                 routes.from("master:reports:timer:report?repeatCount=1")
+                        .threads() // a quick grant would otherwise leave the work on the timer's platform thread
                         .to("redlock:report")
                         .process(exchange -> compute(Duration.ofSeconds(15)))
                         .process(exchange -> report(
