@@ -177,7 +177,7 @@ final class BalanceIT {
     }
 
     private TestMember member(String name, int weight) {
-        TestMember member = TestMember.of(nodes, name);
+        TestMember member = TestMember.of(nodes, name).withShortTtl();
         members.add(member);
         member.service.setUsername("worker");
         member.service.setPassword("password");

@@ -28,6 +28,7 @@ final class MovesIT extends TwoMembers {
 
     @Test
     void anIdleNamespaceMovesBeforeABusyOne() throws Exception {
+        shortenTtl();
         balancing(a, journal.workUntil(workMayEnd, "a")).start();
         await().atMost(SOON).until(() -> journal.has("a begins") && a.service.isLeader("export"));
 
@@ -42,6 +43,7 @@ final class MovesIT extends TwoMembers {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aMoveThatDoesNotDrainIsCalledOffAndTriedAgain(boolean master) throws Exception {
+        shortenTtl();
         a.context.getShutdownStrategy().setTimeout(1);
         a.service.setBalance(true);
         a.service.setWeight(0);
@@ -70,6 +72,7 @@ final class MovesIT extends TwoMembers {
 
     @Test
     void aStandbyHandsOverToAMemberWithOtherNamespaces() throws Exception {
+        shortenTtl();
         List<String> common = List.of("part 1", "part 2", "part 3");
         a.service.setBalance(true);
         a.service.setWeight(0);
@@ -91,6 +94,7 @@ final class MovesIT extends TwoMembers {
 
     @Test
     void anOutageChangesNoShare(RedisNodes nodes) throws Exception {
+        shortenTtl();
         balancing(a, journal.step("a")).start();
         balancing(b, journal.step("b")).start();
         Map<String, Integer> even = Map.of(a.id(), 1, b.id(), 1);

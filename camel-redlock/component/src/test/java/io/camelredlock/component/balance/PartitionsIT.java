@@ -169,7 +169,7 @@ final class PartitionsIT {
 
     @Test
     void aBadWeightIsRefusedByName(RedisNodes nodes) {
-        try (TestMember member = TestMember.of(nodes, "a")) {
+        try (TestMember member = TestMember.of(nodes, "a").withShortTtl()) {
             assertThatThrownBy(() -> member.service.setWeight(-1))
                     .hasMessage("weight -1 must be between 0 (a standby) and 1000");
             member.service.setWeight(0);
@@ -184,7 +184,7 @@ final class PartitionsIT {
 
     /** Each partition writes its name once at each gain. The step has an id, which must not collide between the routes. */
     private TestMember member(RedisNodes nodes, String name, String partitions) throws Exception {
-        TestMember member = TestMember.of(nodes, name);
+        TestMember member = TestMember.of(nodes, name).withShortTtl();
         RedlockClusterService service = member.service;
         service.setBalance(true);
         service.setPartitions(Map.of("shard", partitions));

@@ -24,7 +24,7 @@ final class RebalancedMember implements AutoCloseable {
     }
 
     public static void main(String[] arguments) throws Exception {
-        start(TestMember.of(arguments[0], arguments[1]));
+        start(TestMember.of(arguments[0], arguments[1]).withShortTtl());
         System.out.println("up");
         new CountDownLatch(1).await(10, TimeUnit.MINUTES); // the test kills it earlier
     }

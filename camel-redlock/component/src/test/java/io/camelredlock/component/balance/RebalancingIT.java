@@ -31,8 +31,10 @@ final class RebalancingIT {
 
     @Test
     void rebalancesWhenAMemberDiesAndReturns(RedisNodes nodes) throws Exception {
-        try (RebalancedMember a = RebalancedMember.start(TestMember.of(nodes, "a"));
-                RebalancedMember b = RebalancedMember.start(TestMember.of(nodes, "b"))) {
+        try (RebalancedMember a =
+                        RebalancedMember.start(TestMember.of(nodes, "a").withShortTtl());
+                RebalancedMember b =
+                        RebalancedMember.start(TestMember.of(nodes, "b").withShortTtl())) {
             assertSpreadWithAThirdThatDies(nodes, a, b);
             await().atMost(TTL.multipliedBy(3).plus(SOON)).until(() -> members(a) == 2 && members(b) == 2);
             assertSpread(a, b, 2, List.of(6L, 6L));

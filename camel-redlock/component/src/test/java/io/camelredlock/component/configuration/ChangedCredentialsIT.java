@@ -19,6 +19,7 @@ final class ChangedCredentialsIT extends TwoMembers {
 
     @Test
     void keepsItsTermWhenTheOldUserIsDeleted(RedisNodes nodes) throws Exception {
+        shortenTtl();
         switchTo("blue", nodes);
         RedlockClusterView view = a.start().leading("orders");
         long term = view.fencingToken().orElseThrow();

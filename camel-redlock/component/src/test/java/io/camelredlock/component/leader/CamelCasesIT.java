@@ -29,8 +29,10 @@ final class CamelCasesIT extends TwoMembers {
 
     @Test
     void anIsolatedLeaderStopsItsRouteBeforeTheNextStarts(RedisNodes nodes) throws Exception {
+        shortenTtl();
         try (NodeLinks links = nodes.links();
-                TestMember isolated = TestMember.of(links.addresses(), "isolated")) {
+                TestMember isolated =
+                        TestMember.of(links.addresses(), "isolated").withShortTtl()) {
             isolated.service.setClusterId("both ways");
             isolated.service.setStepDownMargin(1_000L); // a busy machine may need this long to stop a route
             b.service.setClusterId("both ways");
@@ -82,6 +84,7 @@ final class CamelCasesIT extends TwoMembers {
 
     @Test
     void aFollowerTakesNothingFromItsQueue() throws Exception {
+        shortenTtl();
         a.route(ticking("orders", "a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(new RouteBuilder() {
@@ -105,6 +108,7 @@ final class CamelCasesIT extends TwoMembers {
 
     @Test
     void dataLossNeverGivesTwoLeaders(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         b.route(underPolicy("b")).start();

@@ -31,6 +31,7 @@ final class ClusterMembersIT extends TwoMembers {
 
     @Test
     void everyViewListsMembersAndLeader() throws Exception {
+        shortenTtl();
         a.start();
         b.start();
         a.leading("orders");
@@ -48,6 +49,7 @@ final class ClusterMembersIT extends TwoMembers {
 
     @Test
     void equalNamesGetDistinctIds() throws Exception {
+        shortenTtl();
         b.service.setMemberId("a");
         a.start();
         b.start();
@@ -58,6 +60,7 @@ final class ClusterMembersIT extends TwoMembers {
 
     @Test
     void anOrderlyStopRemovesTheMember() throws Exception {
+        shortenTtl();
         a.context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {
             @Override
             public void notify(CamelEvent event) {
@@ -86,10 +89,11 @@ final class ClusterMembersIT extends TwoMembers {
     @Test
     @Tag("slow")
     void anIsolatedMemberExpires(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.service.setClusterId("both ways"); // the members reach the nodes at different addresses
         a.start();
         try (NodeLinks links = nodes.links();
-                TestMember c = TestMember.of(links.addresses(), "c")) {
+                TestMember c = TestMember.of(links.addresses(), "c").withShortTtl()) {
             c.service.setClusterId("both ways");
             c.start();
             awaitMembers(a, "orders", a.id(), c.id());
@@ -103,6 +107,7 @@ final class ClusterMembersIT extends TwoMembers {
 
     @Test
     void aStoppedServiceIsNoMember() throws Exception {
+        shortenTtl();
         a.start();
         b.start();
         awaitMembers(a, "orders", a.id(), b.id());
@@ -116,6 +121,7 @@ final class ClusterMembersIT extends TwoMembers {
 
     @Test
     void aConsumerSeesMembersWithoutJoining(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.start();
         try (DefaultCamelContext observer = new DefaultCamelContext()) {
             RedlockComponent component = new RedlockComponent();

@@ -43,6 +43,7 @@ final class ClusteredRoutesIT extends TwoMembers {
 
     @Test
     void keepsLeadershipUntilThePolicyRouteStops() throws Exception {
+        shortenTtl();
         a.route(TestRoutes.clustered(journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
         b.route(underPolicy("b")).start();
@@ -82,6 +83,7 @@ final class ClusteredRoutesIT extends TwoMembers {
 
     @Test
     void keepsLeadershipWhenTheControllerStopsFirst() throws Exception {
+        shortenTtl();
         a.context.setRouteController(controller(a));
         a.route(timer(journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
@@ -108,6 +110,7 @@ final class ClusteredRoutesIT extends TwoMembers {
 
     @Test
     void stopsWhileTheLeadershipFlaps(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.route(underPolicy("a")).start();
         await().atMost(SOON).until(() -> journal.has("a"));
         Executor threads = task -> new Thread(task).start(); // the common pool may have only one

@@ -84,6 +84,7 @@ final class GivingUpIT extends TwoMembers {
 
     @Test
     void losingTheLeaseEndsTheDrain(RedisNodes nodes) throws Exception {
+        a.withShortTtl();
         a.context.getShutdownStrategy().setTimeout(60);
         startBlocked("timer:work?delay=0&period=20");
         disableAndListen();

@@ -3,7 +3,6 @@ package io.camelredlock.component.leader;
 
 import static io.camelredlock.component.Internals.viewsOf;
 import static io.camelredlock.component.fixture.TestMember.SOON;
-import static io.camelredlock.component.fixture.TestMember.TTL;
 import static io.camelredlock.component.fixture.TestMember.awaitLeader;
 import static io.camelredlock.component.fixture.TestMember.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,8 +29,8 @@ final class LeadershipIT {
 
     @BeforeEach
     void startMembers(RedisNodes nodes) throws Exception {
-        a = TestMember.started(nodes, "a");
-        b = TestMember.started(nodes, "b");
+        a = TestMember.of(nodes, "a").withShortTtl().start();
+        b = TestMember.of(nodes, "b").withShortTtl().start();
     }
 
     @AfterEach
@@ -62,16 +61,21 @@ final class LeadershipIT {
     }
 
     @Test
-    void anOrderlyStopHandsOverAtOnce() throws Exception {
-        RedlockClusterView ofA = a.leading("orders");
-        RedlockClusterView ofB = b.view("orders");
-        await().atMost(SOON).until(() -> leaderOf(ofB).equals(a.id()));
+    void anOrderlyStopHandsOverWithoutAnExpiry() throws Exception {
+        try (RedisNodes own = RedisNodes.start(3);
+                TestMember first = TestMember.of(own, "first");
+                TestMember next = TestMember.of(own, "next")) {
+            first.service.setTtl(SOON.multipliedBy(6).toMillis());
+            next.service.setTtl(SOON.multipliedBy(6).toMillis());
+            RedlockClusterView ofFirst = first.start().leading("orders");
+            RedlockClusterView ofNext = next.start().view("orders");
+            await().atMost(SOON).until(() -> leaderOf(ofNext).equals(first.id()));
 
-        a.service.releaseView(ofA);
+            first.service.releaseView(ofFirst);
 
-        await().atMost(TTL.multipliedBy(2).dividedBy(3)) // before the keys of the former leader can expire
-                .until(() -> ofB.getLocalMember().isLeader());
-        assertThat(ofA.getLocalMember().isLeader()).isFalse();
+            TestMember.awaitLeader(ofNext);
+            assertThat(ofFirst.getLocalMember().isLeader()).isFalse();
+        }
     }
 
     @Test
@@ -105,7 +109,7 @@ final class LeadershipIT {
     void membersWithTheSameIdentityNeverBothLead(RedisNodes nodes) throws Exception {
         b.service.setId("same");
         a.service.setId("same");
-        try (TestMember twin = TestMember.started(nodes, "a")) {
+        try (TestMember twin = TestMember.of(nodes, "a").withShortTtl().start()) {
             RedlockClusterView ofA = a.leading("orders");
             RedlockClusterView ofTwin = twin.view("orders");
 
@@ -152,7 +156,7 @@ final class LeadershipIT {
 
     @Test
     void aViewDisabledBeforeItStartsDoesNotCompete(RedisNodes nodes) throws Exception {
-        try (TestMember late = TestMember.of(nodes, "late").addService()) {
+        try (TestMember late = TestMember.of(nodes, "late").withShortTtl().addService()) {
             RedlockClusterView view = late.view("orders");
             view.setDisabled(true);
             late.start();

@@ -40,7 +40,7 @@ final class ListenersIT {
 
     @BeforeEach
     void startMember(RedisNodes nodes) throws Exception {
-        a = TestMember.of(nodes, "a").addService();
+        a = TestMember.of(nodes, "a").withShortTtl().addService();
         view = a.view("orders");
         view.setDisabled(true); // so that each test decides when it gains
         a.start();

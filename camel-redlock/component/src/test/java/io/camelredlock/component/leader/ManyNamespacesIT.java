@@ -39,7 +39,7 @@ final class ManyNamespacesIT {
         long threadsBefore = Thread.activeCount();
         long heapBefore = heapInUse();
         Journal journal = new Journal();
-        try (TestMember a = TestMember.started(nodes, "a")) {
+        try (TestMember a = TestMember.of(nodes, "a").withShortTtl().start()) {
             List<RedlockClusterView> views = new ArrayList<>();
             for (int number = 0; number < NAMESPACES; number++) {
                 RedlockClusterView view = a.view("namespace-" + number);

@@ -97,8 +97,12 @@ final class MasterRouteIT extends TwoMembers {
     void noTickBeforeTheFirstGainAndNeverFromBothMembers(RedisNodes nodes) throws Exception {
         for (int run = 0; run < 5; run++) {
             String namespace = "run" + run;
-            try (TestMember one = TestMember.of(nodes, "one").route(timer(namespace, checked("one", namespace)));
-                    TestMember two = TestMember.of(nodes, "two").route(timer(namespace, checked("two", namespace)))) {
+            try (TestMember one = TestMember.of(nodes, "one")
+                            .withShortTtl()
+                            .route(timer(namespace, checked("one", namespace)));
+                    TestMember two = TestMember.of(nodes, "two")
+                            .withShortTtl()
+                            .route(timer(namespace, checked("two", namespace)))) {
                 CompletableFuture<Void> second = CompletableFuture.runAsync(() -> start(two));
                 start(one);
                 second.join();
@@ -124,6 +128,7 @@ final class MasterRouteIT extends TwoMembers {
 
     @Test
     void drainsBeforeReleasingWhenTheRouteStops(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
         b.route(ticking("b")).start();
@@ -140,6 +145,7 @@ final class MasterRouteIT extends TwoMembers {
 
     @Test
     void drainsBeforeReleasingWhenTheContextStops() throws Exception {
+        shortenTtl();
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
         b.route(ticking("b")).start();
@@ -172,6 +178,7 @@ final class MasterRouteIT extends TwoMembers {
 
     @Test
     void aForcedStopLetsTheLeadershipExpire(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.context.getShutdownStrategy().setTimeout(1);
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
@@ -186,13 +193,14 @@ final class MasterRouteIT extends TwoMembers {
     @Test
     @Tag("slow")
     void aRemovedBusyRouteLetsTheLeadershipExpire(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.route(timer("orders", journal.workUntil(workMayEnd, "a"))).start();
         await().atMost(SOON).until(() -> journal.has("a begins"));
 
         a.context.getRouteController().stopRoute("work", 1, TimeUnit.SECONDS);
         a.context.removeRoute("work");
 
-        await().during(TTL.dividedBy(3)).atMost(TTL).until(() -> !isFree(nodes, "orders"));
+        await().during(TTL.dividedBy(3)).atMost(SOON).until(() -> !isFree(nodes, "orders"));
         await().atMost(TTL.plus(SOON)).until(() -> isFree(nodes, "orders"));
         assertThat(journal.has("a ends")).isFalse();
     }

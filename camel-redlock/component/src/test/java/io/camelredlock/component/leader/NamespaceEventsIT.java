@@ -111,6 +111,7 @@ final class NamespaceEventsIT extends TwoMembers {
 
     @Test
     void aNewCandidateStillKnowsTheLeader(RedisNodes nodes) throws Exception {
+        shortenTtl();
         a.start();
         b.start();
         b.leading("orders");

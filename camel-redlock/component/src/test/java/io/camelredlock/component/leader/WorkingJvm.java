@@ -29,7 +29,7 @@ final class WorkingJvm {
     }
 
     private void run(String nodes, Duration stopTime) throws Exception {
-        TestMember member = TestMember.of(nodes, name).withDefaultTtl();
+        TestMember member = TestMember.of(nodes, name);
         member.context.addComponent("slow", new SlowStopComponent(stopTime));
         Runtime.getRuntime().addShutdownHook(new Thread(member::close));
         member.route(work("orders", LONG)).route(work("bills", SHORT)).start();

@@ -39,7 +39,7 @@ final class EventsIT {
 
     @BeforeEach
     void startMember(RedisNodes nodes) throws Exception {
-        a = TestMember.of(nodes, "a");
+        a = TestMember.of(nodes, "a").withShortTtl();
         a.context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {
             @Override
             public void notify(CamelEvent event) {
@@ -124,7 +124,7 @@ final class EventsIT {
 
     @Test
     void aFollowerLearnsTheLeader(RedisNodes nodes) throws Exception {
-        try (TestMember b = TestMember.started(nodes, "b")) {
+        try (TestMember b = TestMember.of(nodes, "b").withShortTtl().start()) {
             b.leading("orders");
             a.view("orders");
 

@@ -35,7 +35,7 @@ final class FullNodesIT {
 
     @BeforeEach
     void createMember(RedisNodes nodes) {
-        member = TestMember.of(nodes, "a");
+        member = TestMember.of(nodes, "a").withShortTtl();
         member.context.getRegistry().bind("meters", meters);
     }
 

@@ -35,8 +35,8 @@ final class HealthIT {
 
     @Test
     void leaderAndFollowerAreUp(RedisNodes nodes) throws Exception {
-        try (TestMember a = TestMember.started(nodes, "a");
-                TestMember b = TestMember.started(nodes, "b")) {
+        try (TestMember a = TestMember.of(nodes, "a").withShortTtl().start();
+                TestMember b = TestMember.of(nodes, "b").withShortTtl().start()) {
             a.leading("orders");
             b.view("orders");
             await().atMost(SOON).until(() -> namespace(b).containsValue(a.id()));
@@ -52,7 +52,7 @@ final class HealthIT {
 
     @Test
     void reportsIdleRoutes(RedisNodes nodes) throws Exception {
-        try (TestMember a = TestMember.of(nodes, "a")) {
+        try (TestMember a = TestMember.of(nodes, "a").withShortTtl()) {
             a.context.addComponent("broken", new BrokenComponent());
             a.route(new RouteBuilder() {
                 @Override
@@ -72,7 +72,7 @@ final class HealthIT {
 
     @Test
     void isDownWithoutQuorumAndRecovers(RedisNodes nodes) throws Exception {
-        try (TestMember a = TestMember.started(nodes, "a")) {
+        try (TestMember a = TestMember.of(nodes, "a").withShortTtl().start()) {
             a.leading("orders");
             nodes.all().subList(0, 2).forEach(RedisNode::kill);
 
@@ -88,7 +88,7 @@ final class HealthIT {
     @Test
     void aMemberWithItsQuorumIsUpThoughOneNodeIsDown(RedisNodes nodes) throws Exception {
         nodes.get(0).kill();
-        try (TestMember a = TestMember.started(nodes, "a")) {
+        try (TestMember a = TestMember.of(nodes, "a").withShortTtl().start()) {
             a.leading("orders");
 
             await().during(TTL.plusSeconds(1)).atMost(TTL.plus(SOON)).until(() -> stateOf(a) == State.UP);
@@ -97,8 +97,8 @@ final class HealthIT {
 
     @Test
     void isDownWhileLeavingUnlessDetailsOnly(RedisNodes nodes) throws Exception {
-        try (TestMember a = TestMember.started(nodes, "a");
-                TestMember b = TestMember.of(nodes, "b")) {
+        try (TestMember a = TestMember.of(nodes, "a").withShortTtl().start();
+                TestMember b = TestMember.of(nodes, "b").withShortTtl()) {
             b.service.setHealthCheckMode("detailsOnly");
             b.start();
             viewsOf(a.service).contextStopping();
@@ -112,7 +112,7 @@ final class HealthIT {
 
     @Test
     void keepsOneCheckPerService(RedisNodes nodes) throws Exception {
-        try (TestMember a = TestMember.started(nodes, "a")) {
+        try (TestMember a = TestMember.of(nodes, "a").withShortTtl().start()) {
             for (int time = 0; time < 20; time++) {
                 a.route(new RouteBuilder() {
                     @Override
@@ -134,7 +134,7 @@ final class HealthIT {
 
     @Test
     void theCheckIsGoneWithItsContext(RedisNodes nodes) throws Exception {
-        TestMember a = TestMember.started(nodes, "a");
+        TestMember a = TestMember.of(nodes, "a").withShortTtl().start();
         HealthCheckRegistry registry = HealthCheckRegistry.get(a.context);
         assertThat(registry.getCheck("redlock")).isPresent();
 

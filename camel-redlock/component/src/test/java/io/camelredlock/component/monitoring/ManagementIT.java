@@ -102,7 +102,7 @@ final class ManagementIT {
     void resignsAndCompetesAgain(RedisNodes nodes) throws Exception {
         awaitLeader(one.getView("orders"));
         awaitCounted(view("one", "orders")); // otherwise it has no leadership to lose
-        try (TestMember b = TestMember.of(nodes, "b")) {
+        try (TestMember b = TestMember.of(nodes, "b").withShortTtl()) {
             b.service.setKeyPrefix("one:");
             b.start();
             RedlockClusterView ofB = b.view("orders");

@@ -56,7 +56,7 @@ final class MetersIT {
 
     @BeforeEach
     void startMember(RedisNodes nodes) throws Exception {
-        a = TestMember.of(nodes, "a");
+        a = TestMember.of(nodes, "a").withShortTtl();
         a.context.getRegistry().bind("meters", registry);
         a.service.setBalance(true);
         a.start();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
-/** What the balancer wants this member to do in one namespace. */
+/** The balancer's order to this member for one namespace. */
 public enum Assignment {
     COMPETE,
     /** Finish the work and hand the leadership over. */

@@ -3,18 +3,30 @@ package io.camelredlock.component.internal.balance;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
+import io.camelredlock.core.TakeoverDelay;
+import java.time.Duration;
 
 /** Tells whether a leadership that is won now begins with a takeover wait. */
 public final class NewHolders {
 
     private NewHolders() {}
 
-    /** Ignores waits that never pass, because namespaces must move and have leaders in spite of them. */
+    /** Ignores the {@link #permanentWait}, because namespaces must move in spite of it. */
     public static boolean mustWait(Redlock engine) {
         return engine.takeoverDelay()
-                .filter(wait -> wait.everyLock()
-                        && wait.cause() != TakeoverCause.STRICT
-                        && wait.cause() != TakeoverCause.UNCHECKED_SERVER)
+                .filter(wait -> wait.everyLock() && !isPermanent(wait))
                 .isPresent();
+    }
+
+    /** Returns the wait with which every leadership begins, whenever it is won. It is zero in most deployments. */
+    public static Duration permanentWait(Redlock engine) {
+        return engine.takeoverDelay()
+                .filter(NewHolders::isPermanent)
+                .map(TakeoverDelay::remaining)
+                .orElse(Duration.ZERO);
+    }
+
+    private static boolean isPermanent(TakeoverDelay wait) {
+        return wait.cause() == TakeoverCause.STRICT || wait.cause() == TakeoverCause.UNCHECKED_SERVER;
     }
 }

@@ -5,23 +5,30 @@ import io.camelredlock.component.internal.balance.NewHolders;
 import io.camelredlock.core.Redlock;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Tells a leader from a member that only holds the keys. The winner of an election holds them throughout a takeover
- * wait, and the nodes do not say whether it still waits, so this member goes by the wait that it sees itself.
- * Thread-safe.
+ * wait, and the nodes do not say whether it still waits, so this member goes by the wait that it sees itself. If every
+ * new leader waits, it names a holder once it has seen that holder for so long. Thread-safe.
  */
 final class NamedLeader {
 
+    private record Sighting(String holder, long sinceNanos) {}
+
+    private final AtomicReference<Sighting> seen = new AtomicReference<>(new Sighting("", 0));
     private final AtomicBoolean hasHidden = new AtomicBoolean();
     private volatile String named = "";
 
     /** Returns the holder, unless it still has to wait. */
     Optional<String> of(Optional<String> holder, Redlock engine) {
+        String id = holder.orElse("");
+        long now = engine.ticker().nanos();
+        Sighting sighting = seen.updateAndGet(last -> last.holder().equals(id) ? last : new Sighting(id, now));
         if (holder.isEmpty()) {
             named = "";
-        } else if (!mustWait(holder.get(), engine)) {
-            named = holder.get();
+        } else if (!mustWait(id, engine) && hasOutlastedPermanentWait(sighting, now, engine)) {
+            named = id;
         } else {
             hasHidden.set(true);
             return Optional.empty();
@@ -32,6 +39,11 @@ final class NamedLeader {
     /** Whether a holder was hidden since the last call. No event tells a follower that the wait has ended. */
     boolean needsAnotherLook() {
         return hasHidden.getAndSet(false);
+    }
+
+    private static boolean hasOutlastedPermanentWait(Sighting sighting, long nowNanos, Redlock engine) {
+        return Math.max(0, nowNanos - sighting.sinceNanos())
+                >= NewHolders.permanentWait(engine).toNanos();
     }
 
     /** With several nodes, a known leader can outlast the cause. */

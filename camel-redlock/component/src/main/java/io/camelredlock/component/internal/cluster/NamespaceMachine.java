@@ -37,7 +37,7 @@ final class NamespaceMachine {
         RESIGNED
     }
 
-    /** What the engine was last told. */
+    /** The last order that the machine gave the engine. */
     private record Order(boolean compete, boolean observe, CompletionStage<?> drained) {}
 
     private static final CompletionStage<Void> NOTHING_TO_DRAIN = CompletableFuture.completedStage(null);

@@ -5,7 +5,7 @@ import io.camelredlock.component.internal.routes.NamespaceWork;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** What the {@link NamespaceMachine} and its {@link Drain} read and act on. No method blocks. */
+/** The {@link NamespaceMachine} and its {@link Drain} reach the engine and Camel only here. No method blocks. */
 interface Surroundings {
 
     String namespace();
