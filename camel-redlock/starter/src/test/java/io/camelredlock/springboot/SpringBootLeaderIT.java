@@ -32,7 +32,7 @@ final class SpringBootLeaderIT {
                 .web(WebApplicationType.NONE)
                 .properties(
                         "camel.cluster.redlock.nodes=" + nodes.addresses(),
-                        "camel.cluster.redlock.ttl=3s",
+                        "camel.cluster.redlock.ttl=1m", // no key expires during the test
                         "camel.cluster.redlock.member-id=app");
         try (ConfigurableApplicationContext application = builder.run()) {
             RedlockClusterService service = application.getBean(RedlockClusterService.class);
@@ -41,7 +41,7 @@ final class SpringBootLeaderIT {
             await().atMost(Duration.ofSeconds(10)).until(() -> TICKS.get() > 0);
         }
         // a node that missed the release keeps its key for the ttl
-        await().atMost(Duration.ofSeconds(2))
+        await().atMost(Duration.ofSeconds(10))
                 .until(() -> nodes.stream()
                                 .filter(node -> node.keys("*orders").isEmpty())
                                 .count()

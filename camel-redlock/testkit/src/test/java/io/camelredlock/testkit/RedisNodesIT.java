@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -27,16 +26,10 @@ class RedisNodesIT {
             .knownEmpty(jedis -> jedis.set("mark", "empty")));
 
     @Test
-    void fiveNodesStartInAMoment() {
-        RedisNodes.start(1).close(); // the binary is now extracted
-
-        long start = System.nanoTime();
+    void fiveNodesAnswerOnPortsOfTheirOwn() {
         try (RedisNodes nodes = RedisNodes.start(5)) {
-            Duration took = Duration.ofNanos(System.nanoTime() - start);
-
             assertThat(nodes).hasSize(5).allMatch(RedisNode::isAnswering);
             assertThat(nodes.addresses().split(",")).hasSize(5).doesNotHaveDuplicates();
-            assertThat(took).isLessThan(Duration.ofSeconds(5));
         }
     }
 

@@ -49,16 +49,17 @@ final class LeaderSafetyIT {
         nodes.get(1).freeze();
         long frozen = System.nanoTime(); // all successful extensions began before
         Engines.await().until(() -> {
+            long asked = System.nanoTime();
             boolean leads = leader.isLeader();
             if (leads) {
-                lastTrue.set(System.nanoTime());
+                lastTrue.set(asked);
             }
             return !leads;
         });
 
         Duration longest = Duration.ofSeconds(3).minus(redlock.options().drift());
-        // the clock is read after the answer, so a moment is added
-        assertThat(Duration.ofNanos(lastTrue.get() - frozen)).isLessThan(longest.plusMillis(100));
+        // The clock is read before the question, so a slow machine cannot break this bound.
+        assertThat(Duration.ofNanos(lastTrue.get() - frozen)).isLessThan(longest);
         Engines.await().until(() -> leader.timesTold("lost") == 1);
         Engines.await()
                 .during(Duration.ofMillis(500))

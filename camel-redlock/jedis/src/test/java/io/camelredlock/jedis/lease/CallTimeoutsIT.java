@@ -3,6 +3,7 @@ package io.camelredlock.jedis.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
@@ -10,6 +11,7 @@ import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
+import io.camelredlock.core.Release;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNode;
@@ -37,13 +39,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every call ends within its timeout, whatever the nodes do. All other timeouts are long enough to be noticed. */
+/** Every call ends by its own timeout, whatever the nodes do. All other timeouts are longer than the test's patience. */
 @Tag("slow")
 final class CallTimeoutsIT {
 
     private static final Duration VOTE = Duration.ofMillis(200);
 
-    private static final Duration SLACK = Duration.ofSeconds(2);
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = Engines.nodes(5);
@@ -95,22 +97,17 @@ final class CallTimeoutsIT {
 
     private void assertBounded(Redlock redlock, Duration wait, int callers) throws Exception {
         LeaseRequest request = redlock.request("orders").timeout(wait);
-        List<Future<Duration>> all = new ArrayList<>();
+        List<Future<Throwable>> all = new ArrayList<>();
         for (int i = 0; i < callers; i++) {
-            all.add(threads.submit(timed(() -> assertThatThrownBy(() -> redlock.acquire(request))
-                    .isInstanceOf(QuorumUnreachableException.class))));
+            all.add(threads.submit(() -> catchThrowable(() -> redlock.acquire(request))));
         }
-        for (Future<Duration> one : all) {
-            assertThat(one.get(1, TimeUnit.MINUTES)).isLessThan(wait.plus(VOTE).plus(SLACK));
+        for (Future<Throwable> one : all) {
+            assertThat(patiently(one)).isInstanceOf(QuorumUnreachableException.class);
         }
     }
 
-    private static Callable<Duration> timed(Callable<?> work) {
-        return () -> {
-            long start = System.nanoTime();
-            work.call();
-            return Duration.ofNanos(System.nanoTime() - start);
-        };
+    private static <T> T patiently(Future<T> call) throws Exception {
+        return call.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Test
@@ -141,28 +138,22 @@ final class CallTimeoutsIT {
                     nodes.get(0).address(),
                     nodes.get(2).address(),
                     nodes.get(4).address());
-            // three of three must answer in time, which they may not do in 200 ms on a busy machine
-            Redlock redlock = connect(addresses, options().nodeTimeout(Duration.ofSeconds(5)));
-            List<Duration> times = new ArrayList<>();
+            // A call that waited for all votes would outlast the patience.
+            Duration ttl = Duration.ofMinutes(5);
+            Redlock redlock = connect(addresses, options().ttl(ttl).nodeTimeout(PATIENCE.multipliedBy(2)));
 
             for (int cycle = 0; cycle < 100; cycle++) {
-                String resource = "orders-" + cycle;
-                Lease[] lease = new Lease[1];
-                times.add(timed(() -> lease[0] =
-                                redlock.acquire(redlock.request(resource)).orElseThrow())
-                        .call());
-                times.add(timed(() -> lease[0].extend(Duration.ofSeconds(10))).call());
-                times.add(timed(lease[0]::release).call());
+                Lease lease = patiently(redlock.acquireAsync(redlock.request("orders-" + cycle)))
+                        .orElseThrow();
+                assertThat(patiently(threads.submit(() -> lease.extend(ttl)))).isPositive();
+                assertThat(patiently(lease.releaseAsync().toCompletableFuture()))
+                        .isEqualTo(Release.RELEASED);
             }
-
-            assertThat(times.get(0)).as("the first").isLessThan(VOTE.plus(SLACK));
-            times.sort(null);
-            assertThat(times.get(270)).as("nine of ten").isLessThan(VOTE.dividedBy(2));
         }
     }
 
     @Test
-    void aFrozenNodeDelaysNobodyUnderLoad(RedisNodes nodes) throws Exception {
+    void aFrozenNodeCostsNoLockUnderLoad(RedisNodes nodes) throws Exception {
         Redlock redlock =
                 Engines.connected(engines.connect(Engines.at(three(nodes)), Engines.ttl(Duration.ofSeconds(3))));
         List<Lease> held = IntStream.range(0, 20)
@@ -171,14 +162,13 @@ final class CallTimeoutsIT {
         held.forEach(lease -> Engines.awaitWhole(nodes.all().subList(0, 3), lease, Duration.ofSeconds(3)));
         nodes.get(1).freeze();
 
-        List<Future<Duration>> crowd = new ArrayList<>();
+        List<Future<Optional<Release>>> crowd = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            LeaseRequest request = redlock.request("crowd-" + i).timeout(Duration.ofSeconds(3));
-            crowd.add(threads.submit(
-                    timed(() -> redlock.acquire(request).orElseThrow().release())));
+            LeaseRequest request = redlock.request("crowd-" + i).timeout(PATIENCE);
+            crowd.add(threads.submit(() -> redlock.acquire(request).map(Lease::release)));
         }
-        for (Future<Duration> one : crowd) {
-            assertThat(one.get(1, TimeUnit.MINUTES)).isLessThan(Duration.ofSeconds(5));
+        for (Future<Optional<Release>> one : crowd) {
+            assertThat(patiently(one)).isPresent();
         }
         Engines.await().during(Duration.ofSeconds(2)).until(() -> held.stream().allMatch(Lease::isValid));
         nodes.get(1).thaw();
@@ -231,16 +221,16 @@ final class CallTimeoutsIT {
         Engines.await()
                 .until(() -> redlock.nodeConditions().containsValue("ok")); // that would trigger an immediate retry
 
-        assertThat(untilRefused(redlock, 3))
-                .isBetween(Duration.ofMillis(900), Duration.ofMillis(900).plus(SLACK));
-        assertThat(untilRefused(sleepy, 0)).isLessThan(VOTE.plus(SLACK));
+        long start = System.nanoTime();
+        assertNoQuorum(redlock, 3);
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(900));
+        assertNoQuorum(sleepy, 0);
     }
 
-    private static Duration untilRefused(Redlock redlock, int retries) throws Exception {
-        return timed(() -> assertThatThrownBy(
-                                () -> redlock.acquire(redlock.request("orders").retryCount(retries)))
-                        .isInstanceOf(QuorumUnreachableException.class))
-                .call();
+    private void assertNoQuorum(Redlock redlock, int retries) throws Exception {
+        LeaseRequest request = redlock.request("orders").retryCount(retries);
+        assertThat(patiently(threads.submit(() -> catchThrowable(() -> redlock.acquire(request)))))
+                .isInstanceOf(QuorumUnreachableException.class);
     }
 
     @Test

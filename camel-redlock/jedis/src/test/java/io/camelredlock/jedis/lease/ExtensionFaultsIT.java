@@ -112,8 +112,8 @@ final class ExtensionFaultsIT {
 
         Engines.await().during(Duration.ofMillis(300)).until(() -> values(nodes).equals(values));
         for (RedisNode node : nodes) {
-            long left = node.pttl(KEY);
-            assertThat(left).isLessThanOrEqualTo(10_000 - (System.nanoTime() - start) / 1_000_000 + 300);
+            long passed = (System.nanoTime() - start) / 1_000_000;
+            assertThat(node.pttl(KEY)).isLessThanOrEqualTo(10_000 - passed + 300);
         }
         assertThat(next.isValid()).isTrue();
         assertThat(late.isValid()).isFalse();

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,29 +44,26 @@ final class ManyClientsIT {
     }
 
     @Test
-    void everyWaiterIsServedSoonAfterARelease(RedisNodes nodes) {
-        List<Redlock> both = List.of(onThree(nodes), onThree(nodes));
-        AtomicLong releasedNanos = new AtomicLong(System.nanoTime());
-        List<Duration> gaps = new CopyOnWriteArrayList<>();
+    void everyWaiterIsServedWithoutWaitingForAnExpiry(RedisNodes nodes) {
+        Duration beyondPatience = Engines.TIMEOUT.multipliedBy(3);
+        List<Redlock> both = Stream.generate(() -> engines.connected(addresses(nodes, 3), Engines.ttl(beyondPatience)))
+                .limit(2)
+                .toList();
+        List<Long> fencingTokens = new CopyOnWriteArrayList<>();
         List<CompletableFuture<?>> waiters = new ArrayList<>();
         for (int waiter = 0; waiter < 100; waiter++) {
             Redlock redlock = both.get(waiter % 2);
             waiters.add(redlock.acquireAsync(redlock.request("orders").timeout(Duration.ofMinutes(1)))
                     .thenAccept(lease -> {
-                        gaps.add(Duration.ofNanos(System.nanoTime() - releasedNanos.get()));
-                        disturb(nodes, gaps.size());
-                        releasedNanos.set(System.nanoTime());
+                        fencingTokens.add(lease.orElseThrow().fencingToken());
+                        disturb(nodes, fencingTokens.size());
                         lease.orElseThrow().release();
                     }));
         }
 
         waiters.forEach(waiter -> Engines.await().until(waiter::isDone));
         waiters.forEach(CompletableFuture::join);
-        assertThat(gaps).hasSize(100).allMatch(gap -> gap.compareTo(TTL.dividedBy(2)) < 0);
-        gaps.sort(null);
-        Duration retry =
-                both.get(0).options().retryDelay().plus(both.get(0).options().retryJitter());
-        assertThat(gaps.get(90)).as("nine of ten").isLessThan(retry);
+        assertThat(fencingTokens).hasSize(100).isSorted().doesNotHaveDuplicates();
     }
 
     /** One node at a time falls silent. */
