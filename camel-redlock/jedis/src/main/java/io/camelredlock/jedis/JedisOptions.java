@@ -3,8 +3,9 @@ package io.camelredlock.jedis;
 
 import io.camelredlock.jedis.internal.script.ClusterId;
 import io.camelredlock.jedis.internal.topology.Login;
+import io.camelredlock.jedis.internal.topology.NodeList;
 import io.camelredlock.jedis.internal.topology.NodeUri;
-import io.camelredlock.jedis.internal.topology.NodeUrls;
+import io.camelredlock.jedis.internal.topology.NodeUriParser;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,11 +71,11 @@ public record JedisOptions(
     private static final Duration LONGEST_ADDRESS_LAG = Duration.ofDays(1);
 
     public JedisOptions {
-        NodeUrls currentUrls = new NodeUrls("nodes", nodes);
-        NodeUrls previousUrls = new NodeUrls("previousNodes", previousNodes);
-        List<NodeUri> current = currentUrls.entries();
-        List<NodeUri> previous = previousUrls.entries();
-        Login login = currentUrls.login(previousUrls, new Login(username, password, database));
+        NodeList currentList = NodeUriParser.parse("nodes", nodes);
+        NodeList previousList = NodeUriParser.parse("previousNodes", previousNodes);
+        List<NodeUri> current = currentList.entries();
+        List<NodeUri> previous = previousList.entries();
+        Login login = currentList.login(previousList, new Login(username, password, database));
         username = login.username();
         password = login.password();
         database = login.database();

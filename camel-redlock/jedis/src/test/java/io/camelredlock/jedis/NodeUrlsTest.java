@@ -4,6 +4,7 @@ package io.camelredlock.jedis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
 
+import io.camelredlock.core.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,10 +85,36 @@ final class NodeUrlsTest {
             redis://:sesame@a/cache                       | only the number of a database
             redis://:sesame@a,redis://:sesame@A:6379      | a:6379 twice
             = redis://:sesame@a                           | no-break space
+            redis://a:1;redis://b:1                       | separate them by commas
+            redis://a:1 redis://b:1                       | separate them by commas
+            redis://:sesame@a:1; redis://b:1              | separate them by commas
+            redis://a:1/0;redis://:sesame@b:1/0           | separate them by commas
+            a:1;b:1                                       | separate them by commas
+            a:1;redis://:sesame@b:1                       | separate them by commas
             ${REDIS_URL}                                  | {{env:REDIS_URL}}
             """)
     void refusesWithoutRepeatingThePassword(String typed, String rule) {
         assertRefused(nodes(typed), rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            redis://:sesame@a:1;redis://:sesame@b:1 | b:1                         | 1
+            redis://:sesame@a:1 redis://:sesame@b:1 | b:1                         | 1
+            redis-sentinel://a;b#m                  | redis-sentinel://a;b:26379#m | 1
+            redis://:open;sesame@a:1                | a:1                         | 0
+            redis://:s@m;sesame@a:1, redis://:s@m;sesame@b:1 | a:1,b:1            | 0
+            redis-sentinel://a:1#m;n                | redis-sentinel://a:1#m;n    | 0
+            """)
+    void warnsOfAWrongSeparatorThatPassesForAPasswordOrHost(String typed, String nodes, int warnings) {
+        try (CapturedLog log = new CapturedLog()) {
+            assertThat(String.join(",", nodes(typed).build().nodes())).isEqualTo(nodes);
+
+            assertThat(log.lines())
+                    .noneMatch(line -> line.contains("sesame"))
+                    .filteredOn(line -> line.contains("separate them by commas"))
+                    .hasSize(warnings);
+        }
     }
 
     @Test
