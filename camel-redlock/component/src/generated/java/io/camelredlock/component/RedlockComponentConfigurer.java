@@ -68,6 +68,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "nodeTimeout": getOrCreateConfiguration(target).setNodeTimeout(property(camelContext, java.lang.Long.class, value)); return true;
         case "nodes": getOrCreateConfiguration(target).setNodes(property(camelContext, java.lang.String.class, value)); return true;
         case "password": getOrCreateConfiguration(target).setPassword(property(camelContext, java.lang.String.class, value)); return true;
+        case "passwordoptional":
+        case "passwordOptional": getOrCreateConfiguration(target).setPasswordOptional(property(camelContext, boolean.class, value)); return true;
         case "previousmaxttl":
         case "previousMaxTtl": getOrCreateConfiguration(target).setPreviousMaxTtl(property(camelContext, java.lang.Long.class, value)); return true;
         case "previousnodes":
@@ -138,6 +140,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "nodeTimeout": return java.lang.Long.class;
         case "nodes": return java.lang.String.class;
         case "password": return java.lang.String.class;
+        case "passwordoptional":
+        case "passwordOptional": return boolean.class;
         case "previousmaxttl":
         case "previousMaxTtl": return java.lang.Long.class;
         case "previousnodes":
@@ -209,6 +213,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "nodeTimeout": return getOrCreateConfiguration(target).getNodeTimeout();
         case "nodes": return getOrCreateConfiguration(target).getNodes();
         case "password": return getOrCreateConfiguration(target).getPassword();
+        case "passwordoptional":
+        case "passwordOptional": return getOrCreateConfiguration(target).isPasswordOptional();
         case "previousmaxttl":
         case "previousMaxTtl": return getOrCreateConfiguration(target).getPreviousMaxTtl();
         case "previousnodes":

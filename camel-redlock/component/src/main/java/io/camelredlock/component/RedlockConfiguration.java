@@ -40,6 +40,12 @@ public class RedlockConfiguration {
     private volatile @Nullable String password;
 
     @UriParam(
+            description = "Whether to go on without the credentials if a server refuses them but requires none.",
+            label = "security",
+            defaultValue = "false")
+    private boolean passwordOptional;
+
+    @UriParam(
             description = "A bean that supplies changing credentials, instead of username and password.",
             label = "security")
     private @Nullable RedisCredentialsProvider credentialsProvider;
@@ -221,6 +227,14 @@ public class RedlockConfiguration {
 
     public void setCredentialsProvider(@Nullable RedisCredentialsProvider credentialsProvider) {
         this.credentialsProvider = credentialsProvider;
+    }
+
+    public boolean isPasswordOptional() {
+        return passwordOptional;
+    }
+
+    public void setPasswordOptional(boolean passwordOptional) {
+        this.passwordOptional = passwordOptional;
     }
 
     public @Nullable String getSentinelUsername() {

@@ -45,6 +45,7 @@ import redis.clients.jedis.RedisCredentialsProvider;
  * @param sentinelPassword the password on the Sentinels; if empty, Sentinels that require a password get the nodes' credentials
  * @param credentialsProvider supplies credentials that change, instead of {@code username} and {@code password}. The engine calls it
  *     for each new connection and every few seconds, and authenticates open connections again when the result changes
+ * @param passwordOptional whether to go on without the credentials if a server refuses them but requires none. Default false
  */
 public record JedisOptions(
         List<String> nodes,
@@ -64,7 +65,8 @@ public record JedisOptions(
         @Nullable Duration addressLag,
         String sentinelUsername,
         String sentinelPassword,
-        @Nullable RedisCredentialsProvider credentialsProvider) {
+        @Nullable RedisCredentialsProvider credentialsProvider,
+        boolean passwordOptional) {
 
     private static final Duration SHORTEST_CONNECT_TIMEOUT = Duration.ofMillis(1);
     private static final Duration LONGEST_CONNECT_TIMEOUT = Duration.ofHours(1);
@@ -103,6 +105,48 @@ public record JedisOptions(
             throw new IllegalArgumentException("clusterId must be one line, without control characters");
         }
         clusterId = clusterId.isBlank() ? ClusterId.of(nodes) : clusterId;
+    }
+
+    /** Creates options without {@code passwordOptional}. */
+    public JedisOptions(
+            List<String> nodes,
+            List<String> previousNodes,
+            String username,
+            String password,
+            int database,
+            String clientName,
+            @Nullable SSLSocketFactory sslSocketFactory,
+            @Nullable SSLParameters sslParameters,
+            @Nullable HostnameVerifier hostnameVerifier,
+            WireProtocol protocol,
+            Duration connectTimeout,
+            boolean proxy,
+            String keyPrefix,
+            String clusterId,
+            @Nullable Duration addressLag,
+            String sentinelUsername,
+            String sentinelPassword,
+            @Nullable RedisCredentialsProvider credentialsProvider) {
+        this(
+                nodes,
+                previousNodes,
+                username,
+                password,
+                database,
+                clientName,
+                sslSocketFactory,
+                sslParameters,
+                hostnameVerifier,
+                protocol,
+                connectTimeout,
+                proxy,
+                keyPrefix,
+                clusterId,
+                addressLag,
+                sentinelUsername,
+                sentinelPassword,
+                credentialsProvider,
+                false);
     }
 
     /** Creates options without {@code addressLag}, Sentinel credentials and a credentials provider. */
@@ -216,7 +260,7 @@ public record JedisOptions(
                 + ", protocol=" + protocol + ", connectTimeout=" + connectTimeout + ", proxy=" + proxy + ", keyPrefix="
                 + keyPrefix
                 + ", clusterId=" + clusterId + ", addressLag=" + addressLag + ", sentinelUsername=" + sentinelUsername
-                + "]";
+                + ", passwordOptional=" + passwordOptional + "]";
     }
 
     /** Also for the user name, because what precedes the {@code @} of a URL may be a password. */

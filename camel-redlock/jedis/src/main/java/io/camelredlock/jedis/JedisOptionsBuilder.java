@@ -30,6 +30,7 @@ public final class JedisOptionsBuilder {
     private String sentinelUsername = "";
     private String sentinelPassword = "";
     private @Nullable RedisCredentialsProvider credentialsProvider;
+    private boolean passwordOptional;
 
     JedisOptionsBuilder() {}
 
@@ -151,6 +152,12 @@ public final class JedisOptionsBuilder {
         return this;
     }
 
+    /** See {@link JedisOptions#passwordOptional()}. */
+    public JedisOptionsBuilder passwordOptional(boolean value) {
+        passwordOptional = value;
+        return this;
+    }
+
     /**
      * Checks and returns the options.
      *
@@ -175,6 +182,7 @@ public final class JedisOptionsBuilder {
                 addressLag,
                 sentinelUsername,
                 sentinelPassword,
-                credentialsProvider);
+                credentialsProvider,
+                passwordOptional);
     }
 }

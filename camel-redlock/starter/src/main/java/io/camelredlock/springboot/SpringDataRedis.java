@@ -81,9 +81,24 @@ record SpringDataRedis(
                 .isBound();
     }
 
-    static SpringDataRedis of(Environment environment, Set<String> ownOptions) {
+    /** Gives the service the settings of these properties. */
+    static void configure(
+            RedlockClusterService service,
+            Environment environment,
+            ObjectProvider<SslBundles> bundles,
+            Set<String> ownOptions) {
         SpringDataRedis redis = Binder.get(environment).bindOrCreate("spring.data.redis", SpringDataRedis.class);
-        return redis.url == null ? redis : redis.at(address(redis.url), ownOptions);
+        if (redis.url != null) {
+            URI address = address(redis.url);
+            // Spring Data then sends no password, so the server may have none.
+            boolean isIgnored = address.getUserInfo() == null && hasLength(redis.password);
+            service.getConfiguration()
+                    .setPasswordOptional(isIgnored
+                            && !ownOptions.contains("password")
+                            && !ownOptions.contains("credentialsProvider"));
+            redis = redis.at(address, ownOptions);
+        }
+        redis.applyTo(service, redis.ssl().find(bundles), ownOptions);
     }
 
     /** A refusal does not repeat the URL, which may hold a password. */

@@ -42,8 +42,7 @@ record SpringDataSettings(ConfigurableListableBeanFactory beans, Environment env
             bean.applyTo(service, environment, ownOptions);
             LOG.info("The cluster service uses {}, as the {} bean says", service.getNodes(), bean);
         } else {
-            SpringDataRedis redis = SpringDataRedis.of(environment, ownOptions);
-            redis.applyTo(service, redis.ssl().find(beans.getBeanProvider(SslBundles.class)), ownOptions);
+            SpringDataRedis.configure(service, environment, beans.getBeanProvider(SslBundles.class), ownOptions);
         }
         // Following these beans would move a member away from the servers on which those of release 0.2.0 elect.
         List<String> overrides =

@@ -147,6 +147,24 @@ final class SameRedisAsSpringDataTest {
                 .doesNotContain("secret");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "url=redis://r1:7000 password=secret, ttl=5s, true",
+        "url=redis://r1:7000 username=app password=secret, ttl=5s, true",
+        "url=redis://r1:7000 password=secret, password=own, false",
+        "url=redis://r1:7000 password=secret, password-optional=false, false",
+        "url=redis://:secret@r1:7000 password=secret, ttl=5s, false",
+        "host=r1 password=secret, ttl=5s, false"
+    })
+    void onlyAPasswordThatSpringDataIgnoresIsOptional(String settings, String option, boolean isOptional) {
+        with(settings)
+                .withPropertyValues("camel.cluster.redlock." + option)
+                .run(context -> assertThat(context.getBean(RedlockClusterService.class)
+                                .getConfiguration()
+                                .isPasswordOptional())
+                        .isEqualTo(isOptional));
+    }
+
     @Test
     void anOptionOfTheServiceEndsTheWarning() {
         with("url=redis://r1:7000 database=2")

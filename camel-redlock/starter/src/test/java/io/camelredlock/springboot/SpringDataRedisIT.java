@@ -66,6 +66,14 @@ final class SpringDataRedisIT {
         }
     }
 
+    /** Spring Data ignores the password, and a server without one refuses it. */
+    @Test
+    void leadsOnAServerWithoutThePasswordBesideTheUrl() {
+        try (RedisNodes nodes = RedisNodes.start(1)) {
+            assertLeads("spring.data.redis.url=redis://" + nodes.get(0).address());
+        }
+    }
+
     private static ApplicationContextInitializer<GenericApplicationContext> detailsOf(RedisNode node) {
         Map<String, ?> server = Map.of("host", node.host(), "port", node.port());
         return context -> SpringData.registerDetails(context, Map.of("standalone", server, "password", "secret"));

@@ -68,6 +68,7 @@ public record EngineOptions(JedisOptions connection, RedlockOptions rules, Optio
                 .nodes(nodes)
                 .database(settings.getDatabase())
                 .credentialsProvider(settings.getCredentialsProvider())
+                .passwordOptional(settings.isPasswordOptional())
                 .protocol(settings.getProtocol())
                 .keyPrefix(settings.getKeyPrefix())
                 .hostnameVerifier(settings.getHostnameVerifier())

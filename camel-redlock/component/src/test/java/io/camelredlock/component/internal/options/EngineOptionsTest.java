@@ -132,6 +132,7 @@ final class EngineOptionsTest {
         service.setClusterId("blue");
         service.setKeyPrefix("app:");
         service.setConnectTimeout(1_000);
+        service.getConfiguration().setPasswordOptional(true);
         service.setSslContextParameters(new SSLContextParameters());
 
         JedisOptions options = options().connection();
@@ -148,6 +149,7 @@ final class EngineOptionsTest {
         assertThat(options.keyPrefix()).isEqualTo("app:");
         assertThat(options.connectTimeout()).isEqualTo(Duration.ofSeconds(1));
         assertThat(options.sslSocketFactory()).isNotNull();
+        assertThat(options.passwordOptional()).isTrue();
     }
 
     @Test

@@ -44,6 +44,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
                     + "|MISCONF|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|DENIED|BUSY|WRONGTYPE|NOSCRIPT)\\b");
 
     private static final String NO_PERMISSION = "no permission: ";
+    private static final String LOGIN_FAILED = "authentication failed";
     private static final String CLUSTER_DOWN =
             "its Redis Cluster is down (CLUSTERDOWN); with cluster-require-full-coverage no, healthy shards keep voting";
 
@@ -73,7 +74,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
             case "BUSY" -> node("it is busy with a script (BUSY)");
             case "NOAUTH" ->
                 connection("authentication required (NOAUTH): set password, and username if it has ACL users");
-            case "WRONGPASS" -> connection("authentication failed (WRONGPASS): check username and password");
+            case "WRONGPASS" -> connection(LOGIN_FAILED + " (WRONGPASS): check username and password");
             case "DENIED" -> connection("it accepts no connections from other hosts (DENIED, protected mode)");
             case "NOPERM" -> node(NO_PERMISSION + quote(message));
             case "WRONGTYPE" -> new ErrorReply(Concern.CALL, false, "a key is of a foreign type (WRONGTYPE)");
@@ -94,6 +95,10 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
 
     public boolean isPermissionMissing() {
         return reason.startsWith(NO_PERMISSION);
+    }
+
+    boolean refusesCredentials() {
+        return reason.startsWith(LOGIN_FAILED);
     }
 
     /** The answer to the failed call. */
@@ -139,8 +144,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
             return connection("it does not speak RESP3: leave protocol at RESP2");
         }
         if (message.contains("AUTH")) {
-            return connection(
-                    "authentication failed: it has no password, or not for this user; check username and password");
+            return connection(LOGIN_FAILED + ": it has no password, or not for this user; check username and password");
         }
         return node("error reply: " + quote(message));
     }

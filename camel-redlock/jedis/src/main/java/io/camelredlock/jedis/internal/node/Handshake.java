@@ -115,7 +115,10 @@ public final class Handshake {
 
     private void greet(NodeConnection connection, Credentials user) {
         connection.open();
-        if (!user.isEmpty()) {
+        if (options.passwordOptional()) {
+            // This takes a round trip of its own, because a refusal needs a further question.
+            connection.authenticate(user).ifPresent(Handshake::fail);
+        } else if (!user.isEmpty()) {
             connection.sendAuth(user);
         }
         if (isResp3()) {
@@ -127,10 +130,8 @@ public final class Handshake {
     }
 
     private void readGreeting(NodeConnection connection, Credentials user) {
-        if (!user.isEmpty()) {
-            connection.readAuth(user).ifPresent(refusal -> {
-                throw refusal;
-            });
+        if (!options.passwordOptional() && !user.isEmpty()) {
+            connection.readAuth(user).ifPresent(Handshake::fail);
         }
         if (isResp3()) {
             readOk(connection);
@@ -138,6 +139,10 @@ public final class Handshake {
         if (hasName()) {
             readAny(connection, 1); // The name is optional, and some users may not set it.
         }
+    }
+
+    private static void fail(JedisDataException refusal) {
+        throw refusal;
     }
 
     private boolean isResp3() {

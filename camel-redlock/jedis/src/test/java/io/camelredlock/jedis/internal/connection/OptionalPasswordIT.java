@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.connection;
+
+import static io.camelredlock.jedis.fixture.Conversation.TIMEOUT;
+import static io.camelredlock.jedis.fixture.Conversation.acquire;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.core.Outcome;
+import io.camelredlock.core.Resource;
+import io.camelredlock.jedis.JedisOptionsBuilder;
+import io.camelredlock.jedis.WireProtocol;
+import io.camelredlock.jedis.fixture.Conversation;
+import io.camelredlock.jedis.fixture.Engines;
+import io.camelredlock.jedis.fixture.SingleNodeFixture;
+import io.camelredlock.testkit.RedisNodesExtension;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+
+/** Members that have a password, on a server that has none. */
+@Tag("servers")
+final class OptionalPasswordIT extends SingleNodeFixture {
+
+    @RegisterExtension
+    static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
+
+    @ParameterizedTest
+    @CsvSource({"'', RESP2", "app, RESP2", "'', RESP3"})
+    void bothConnectionsGoOnWithoutIt(String user, WireProtocol protocol) {
+        Conversation conversation =
+                converse(options().username(user).protocol(protocol).database(1).passwordOptional(true));
+        assertThat(conversation.ask(acquire("job" + user + protocol, MINE)).outcome())
+                .isEqualTo(Outcome.GRANTED);
+
+        conversation.node().watch(Resource.lock("job"));
+
+        conversation.awaitEvent("watching job", 1);
+    }
+
+    @Test
+    void aPasswordIsNotOptionalByDefault() {
+        assertThat(converse(options()).ask(acquire("job", MINE)).reason()).contains("it has no password");
+    }
+
+    @Test
+    void aServerThatGetsAPasswordTakesOnlyThatOne() {
+        Conversation right = converse(options().passwordOptional(true));
+        Conversation wrong = converse(options().password("other").passwordOptional(true));
+        right.awaitOk();
+        wrong.awaitOk();
+        try (Jedis control = redis.jedis()) {
+            control.configSet("requirepass", "secret");
+            try {
+                control.sendCommand(Protocol.Command.CLIENT, "KILL", "TYPE", "normal", "SKIPME", "yes");
+
+                wrong.awaitCondition("authentication failed (WRONGPASS)");
+                await().atMost(TIMEOUT)
+                        .until(() -> right.ask(acquire("job", MINE)).outcome() == Outcome.GRANTED);
+            } finally {
+                control.configSet("requirepass", "");
+            }
+        }
+    }
+
+    @Test
+    void aServerThatIsFullStillSaysSo() {
+        try (Jedis control = redis.jedis()) {
+            String limit = control.configGet("maxclients").get("maxclients");
+            control.configSet("maxclients", "1");
+            try {
+                converse(options().passwordOptional(true)).awaitCondition("maxclients");
+            } finally {
+                control.configSet("maxclients", limit);
+            }
+        }
+    }
+
+    private JedisOptionsBuilder options() {
+        return Engines.options().nodes(redis.address()).password("secret");
+    }
+}
