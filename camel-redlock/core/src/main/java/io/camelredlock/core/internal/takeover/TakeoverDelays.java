@@ -53,11 +53,13 @@ public final class TakeoverDelays {
                 || (options.takeover() == Takeover.STRICT
                         && worst.predecessorEndNanos().isEmpty())) {
             return new TakeoverDelay(
-                    TakeoverCause.STRICT, left, true, "The option takeover is strict" + cost(true, left));
+                    TakeoverCause.STRICT, left, true, "The option takeover is strict" + cost(true, left) + remedy());
         }
         boolean everyLock = worst.kind() == GrantTrust.Kind.UNCLEAN || !concernsUnreleasedLocks(cause);
         String message = nodes(grants, worst.reason()) + ": " + worst.reason() + cost(everyLock, left);
-        return new TakeoverDelay(cause, left, everyLock, message);
+        // A freed lock waits for the rest of its own lease. No maxTtl can bring another wait below the ttl.
+        boolean hasRemedy = everyLock || (cause != TakeoverCause.FORCED_RELEASE && left.compareTo(options.ttl()) > 0);
+        return new TakeoverDelay(cause, left, everyLock, hasRemedy ? message + remedy() : message);
     }
 
     private static boolean concernsUnreleasedLocks(TakeoverCause cause) {
@@ -77,13 +79,19 @@ public final class TakeoverDelays {
         return (affected.size() == 1 ? "Node " : "Nodes ") + String.join(", ", affected);
     }
 
-    private String cost(boolean everyLock, Duration left) {
+    private static String cost(boolean everyLock, Duration left) {
         String who = everyLock ? ". New locks wait " : ". A lock that a holder did not release waits ";
-        String remedy = options.mixedTtl()
-                ? "Members may use a ttl of up to " + options.longestMaxTtl().toSeconds()
+        return who + left.toMillis() + " ms until earlier locks have expired.";
+    }
+
+    private String remedy() {
+        if (options.ttl().compareTo(options.longestMaxTtl()) >= 0) {
+            return " To shorten such waits, lower ttl and maxTtl on all members.";
+        }
+        return options.mixedTtl()
+                ? " Members may use a ttl of up to " + options.longestMaxTtl().toSeconds()
                         + " s; to shorten such waits, set maxTtl on all members."
-                : "To shorten such waits, lower maxTtl on all members.";
-        return who + left.toMillis() + " ms until earlier locks have expired. " + remedy;
+                : " To shorten such waits, lower maxTtl on all members.";
     }
 
     /**

@@ -127,6 +127,38 @@ class TakeoverDelaysTest {
     }
 
     @Test
+    void advisesNoMaxTtlForALockThatWasFreed() {
+        TwoMembers scene = scene(1);
+        scene.acquire(scene.b, "orders").abandon();
+        scene.cluster.await(scene.b.redlock().forceReleaseAsync(ORDERS));
+
+        assertThat(tryInVain(scene, "orders"))
+                .hasMessageContaining("an operator released the lock by force")
+                .hasMessageNotContaining("maxTtl");
+    }
+
+    @Test
+    void advisesMaxTtlAfterAPauseOnlyWhileTheWaitExceedsTheTtl() {
+        TwoMembers scene = scene(1);
+
+        scene.pause(7_000);
+        assertThat(scene.b.redlock().takeoverDelay().orElseThrow().message()).contains("maxTtl");
+
+        scene.pass(12_000);
+        assertThat(scene.b.redlock().takeoverDelay().orElseThrow().message()).doesNotContain("maxTtl");
+    }
+
+    @Test
+    void advisesALowerTtlIfMaxTtlAloneCannotBeLowered() {
+        TwoMembers scene = new TwoMembers(1, Duration.ofSeconds(30), metrics);
+        scene.pass(1);
+
+        scene.eachServer(ModelServer::forget);
+
+        assertThat(tryInVain(scene, "orders")).hasMessageContaining("lower ttl and maxTtl");
+    }
+
+    @Test
     void countsEachCallerThatGivesUpOnce() {
         TwoMembers scene = scene(3);
         scene.acquire(scene.b, "orders").abandon();

@@ -7,7 +7,13 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -23,6 +29,9 @@ public final class Cause {
     /** The ways in which one outage shows itself while a server goes down and stays away. */
     private static final Pattern UNREACHABLE = Pattern.compile("(?i)" + CLOSED
             + "|the connection broke|no answer in time|connection (refused|timed out)|no route to host");
+
+    private static final Pattern WRONG_NAME =
+            Pattern.compile("No (subject alternative|name matching)|Illegal given domain name");
 
     private Cause() {}
 
@@ -58,13 +67,31 @@ public final class Cause {
                 : failure;
     }
 
+    /** The JDK reports each fault of a certificate as a cause, and a wrong name only in words. */
+    private static String certificateAdvice(Throwable failure) {
+        List<Throwable> causes =
+                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+        if (causes.stream().noneMatch(CertificateException.class::isInstance)) {
+            return "";
+        }
+        if (causes.stream()
+                .anyMatch(cause -> cause instanceof CertificateExpiredException
+                        || cause instanceof CertificateNotYetValidException)) {
+            return "; its certificate is not valid today: renew it, or correct this machine's clock";
+        }
+        return WRONG_NAME.matcher(String.valueOf(failure.getMessage())).find()
+                ? "; its certificate is for another name: write that name in nodes, or accept it with hostnameVerifier"
+                : "; if its certificate is self-signed or from a private CA, trust it with sslContextParameters"
+                        + " (in plain Java: sslSocketFactory)";
+    }
+
     private static String ofTransport(IOException io) {
         String message = String.valueOf(io.getMessage());
         if (io instanceof UnknownHostException) {
             return "the name cannot be resolved";
         }
         if (io instanceof SSLException) {
-            return "TLS failed: " + message;
+            return "TLS failed: " + message + certificateAdvice(io);
         }
         if (io instanceof SocketTimeoutException) {
             return "no answer in time";

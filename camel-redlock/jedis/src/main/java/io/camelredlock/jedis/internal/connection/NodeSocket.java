@@ -162,7 +162,7 @@ public final class NodeSocket implements JedisSocketFactory {
             throw new SSLException("no answer to its handshake in time; does that port use TLS?", silent);
         }
         if (options.hostnameVerifier() != null && !options.hostnameVerifier().verify(name, secure.getSession())) {
-            throw new SSLHandshakeException("the certificate is not for " + name);
+            throw new SSLHandshakeException("the certificate is not for " + name + ", says the hostnameVerifier");
         }
         return secure;
     }

@@ -80,7 +80,9 @@ class WrongPeerIT {
     @Test
     void reportsAServerWithoutTls() {
         try (Conversation conversation = brief("rediss://" + redis.address())) {
-            assertThat(conversation.ask(acquire("job", token(1))).reason()).contains("TLS failed");
+            assertThat(conversation.ask(acquire("job", token(1))).reason())
+                    .contains("TLS failed")
+                    .doesNotContain("certificate");
         }
     }
 
@@ -121,7 +123,9 @@ class WrongPeerIT {
                         tls(front).hostnameVerifier((host, session) -> true).build());
                 Conversation strict = Conversation.with(
                         tls(front).hostnameVerifier((host, session) -> false).build())) {
-            assertThat(careful.ask(acquire("job", token(1))).reason()).contains("TLS failed");
+            assertThat(careful.ask(acquire("job", token(1))).reason())
+                    .contains("TLS failed", "accept it with hostnameVerifier")
+                    .doesNotContain("sslContextParameters");
             assertThat(generous.ask(acquire("job", token(1))).outcome()).isEqualTo(Outcome.GRANTED);
             assertThat(strict.ask(acquire("job", token(1))).reason()).contains("the certificate is not for localhost");
         }
@@ -131,7 +135,9 @@ class WrongPeerIT {
     void anUntrustedCertificateIsRefused() throws Exception {
         try (TlsFront front = TlsFront.of(redis.host(), redis.port(), "localhost", folder);
                 Conversation conversation = brief("rediss://localhost:" + front.port())) {
-            assertThat(conversation.ask(acquire("job", token(1))).reason()).contains("TLS failed");
+            assertThat(conversation.ask(acquire("job", token(1))).reason())
+                    .contains("TLS failed", "trust it with sslContextParameters")
+                    .doesNotContain("hostnameVerifier");
         }
     }
 
