@@ -262,6 +262,8 @@
           <execution>
             <goals>
               <goal>generate-component</goal>
+              <!-- Editors find the component through this list. -->
+              <goal>generate-components-list</goal>
             </goals>
             <phase>process-classes</phase>
           </execution>
