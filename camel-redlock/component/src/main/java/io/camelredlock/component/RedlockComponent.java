@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 @Component("redlock")
 public class RedlockComponent extends DefaultComponent implements SSLContextParametersAware {
 
-    private static final PropertyConfigurer ENDPOINT_OPTIONS = new OptionConfigurer(new RedlockEndpointConfigurer());
-
+    private final PropertyConfigurer endpointOptions = new OptionConfigurer(new RedlockEndpointConfigurer());
     private final PropertyConfigurer options = new ComponentOptions(new RedlockComponentConfigurer());
     private final ComponentEngine engine = new ComponentEngine(this);
     private final TickJobs ticks = new TickJobs(engine.locks());
@@ -60,7 +59,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     @Override
     public PropertyConfigurer getEndpointPropertyConfigurer() {
-        return ENDPOINT_OPTIONS;
+        return endpointOptions;
     }
 
     @Override

@@ -20,6 +20,8 @@ import java.util.concurrent.Executor;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
@@ -46,6 +48,8 @@ import org.springframework.util.StringUtils;
  * member, the job hands the method back to the scheduler.
  */
 final class ScheduledMethods implements BeanPostProcessor, SmartLifecycle, Ordered {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledMethods.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final List<Job> jobs = new CopyOnWriteArrayList<>();
@@ -131,6 +135,19 @@ final class ScheduledMethods implements BeanPostProcessor, SmartLifecycle, Order
         return Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), "");
     }
 
+    private static Duration catchUpOf(String job, String text) {
+        Duration age = DurationStyle.detectAndParse(text);
+        if (!age.isZero() && text.matches("\\+?\\d+M?")) {
+            LOG.warn(
+                    "catchUp={} of the job {} means {} ms, because {}. Write a unit such as 30m, 6h or 2d",
+                    text,
+                    job,
+                    age.toMillis(),
+                    text.endsWith("M") ? "M stands for minutes" : "it has no unit");
+        }
+        return age;
+    }
+
     /** Null if the method is switched off. */
     private @Nullable Schedule scheduleOf(Scheduled when) {
         String cron = resolve(when.cron());
@@ -182,7 +199,7 @@ final class ScheduledMethods implements BeanPostProcessor, SmartLifecycle, Order
                                 + " neither private, final, static nor @Async, but is on " + method);
             }
             name = resolve(once.value());
-            catchUp = DurationStyle.detectAndParse(resolve(once.catchUp()));
+            catchUp = catchUpOf(name, resolve(once.catchUp()));
             schedule = scheduleOf(when);
             isInterval = resolve(when.cron()).isEmpty();
             work = new ScheduledMethodRunnable(bean, AopUtils.selectInvocableMethod(method, bean.getClass()));

@@ -9,6 +9,8 @@ import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +35,10 @@ final class OncePerTickIT {
     private static final List<Long> ROUTE_TICKS = new CopyOnWriteArrayList<>();
     private static final AtomicInteger REPORTS = new AtomicInteger();
 
+    /** The report must not fall due during the test, nor be caught up. */
+    private static final int FAR_HOUR =
+            ZonedDateTime.now(ZoneId.of("Europe/Berlin")).plusHours(12).getHour();
+
     @EnableAutoConfiguration
     @EnableScheduling
     @Import({NightlyReport.class, EverySecond.class})
@@ -50,7 +56,7 @@ final class OncePerTickIT {
 
     static class NightlyReport {
 
-        @Scheduled(cron = "0 0 2 * * *", zone = "Europe/Berlin")
+        @Scheduled(cron = "${report.cron}", zone = "Europe/Berlin")
         @OncePerTick(value = "report", catchUp = "6h")
         void write() {
             REPORTS.incrementAndGet();
@@ -114,7 +120,10 @@ final class OncePerTickIT {
     private static ConfigurableApplicationContext start(RedisNodes nodes) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
-                .properties("camel.cluster.redlock.nodes=" + nodes.addresses(), "spring.main.banner-mode=off")
+                .properties(
+                        "camel.cluster.redlock.nodes=" + nodes.addresses(),
+                        "spring.main.banner-mode=off",
+                        "report.cron=0 0 " + FAR_HOUR + " * * *")
                 .run();
     }
 }

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +36,10 @@ public final class Once {
 
     private static final Logger LOG = LoggerFactory.getLogger(Once.class);
     private static final int MAX_GRANTS = 3;
+    private static final int MAX_WARNINGS = 100;
+
+    /** Callers may create an instance for each key. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private final Redlock redlock;
     private final String name;
@@ -60,9 +66,22 @@ public final class Once {
         this.marks = redlock.marks(name, retention);
     }
 
-    /** Returns a copy whose marks last this long. A read renews a mark that has less than half of this time left. */
+    /**
+     * Returns a copy whose marks last this long. A read renews a mark that has less than half of this time left. Warns once of a
+     * retention below the ttl.
+     */
     public Once retention(Duration value) {
-        return new Once(redlock, name, value, maxHold, timeout);
+        Once copy = new Once(redlock, name, value, maxHold, timeout);
+        Duration ttl = redlock.options().ttl();
+        if (value.compareTo(ttl) < 0 && WARNED.size() < MAX_WARNINGS && WARNED.add(name + ":" + value)) {
+            LOG.warn(
+                    "The retention of '{}' is {} ms, less than the ttl of {} ms. Redis forgets finished work before it is delivered"
+                            + " again, so it will run twice. Set a retention of hours or days",
+                    name,
+                    value.toMillis(),
+                    ttl.toMillis());
+        }
+        return copy;
     }
 
     /** Returns a copy whose leases the engine extends for this long, so that stuck work does not block its key for ever. */

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.engine;
 
 import io.camelredlock.component.internal.options.OptionValues;
+import io.camelredlock.component.internal.options.UnitWarnings;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
@@ -27,6 +28,7 @@ public class OptionConfigurer extends PropertyConfigurerSupport
     private static final Logger LOG = LoggerFactory.getLogger(OptionConfigurer.class);
     private static final Set<String> SECRETS_UNKNOWN_TO_CAMEL = Set.of("sentinelusername", "sentinelpassword");
 
+    private final UnitWarnings units = new UnitWarnings();
     private final PropertyConfigurer setters;
     private final PropertyConfigurerGetter getters;
 
@@ -62,6 +64,7 @@ public class OptionConfigurer extends PropertyConfigurerSupport
                 return true;
             }
             converted = OptionValues.parse(name, text, type);
+            units.check(target, name, text);
         } else if (type != null && OptionValues.isDuration(type) && value instanceof Duration duration) {
             converted = TimeUnit.MILLISECONDS.convert(duration);
         }
