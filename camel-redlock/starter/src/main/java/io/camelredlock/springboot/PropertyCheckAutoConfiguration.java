@@ -12,7 +12,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Warns of misspelt properties, which Spring Boot ignores. It also runs without a cluster service, because a typo may be the reason. */
+/**
+ * Warns of misspelt properties, which Spring Boot ignores, and of text that YAML has changed. It also runs without a cluster
+ * service, because a typo may be the reason.
+ */
 @AutoConfiguration
 @ConditionalOnClass(CamelAutoConfiguration.class)
 final class PropertyCheckAutoConfiguration {
@@ -40,5 +43,6 @@ final class PropertyCheckAutoConfiguration {
     private static void warn(Environment environment, String prefix, Object owner, PropertyConfigurer configurer) {
         SpringOptions.unknown(environment, prefix, owner.getClass())
                 .forEach(name -> configurer.configure(null, owner, name, "", false));
+        SpringOptions.texts(environment, prefix, owner.getClass()).forEach(YamlText::check);
     }
 }

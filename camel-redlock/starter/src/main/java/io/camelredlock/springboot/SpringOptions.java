@@ -3,7 +3,9 @@ package io.camelredlock.springboot;
 
 import io.camelredlock.component.RedlockConfiguration;
 import java.beans.PropertyDescriptor;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -45,17 +47,42 @@ final class SpringOptions {
     /** Returns the properties and variables below the prefix that set no option, as the user wrote them. */
     static Stream<String> unknown(Environment environment, String prefix, Class<?> owner) {
         ConfigurationPropertyName root = ConfigurationPropertyName.of(prefix);
+        return sources(environment)
+                .flatMap(source -> properties(source, root).filter(property -> !isRead(property, source, root, owner)))
+                .map(SpringOptions::asWritten)
+                .distinct();
+    }
+
+    /** Returns the properties below the prefix that set a text or a partition, and that no other source overrides. */
+    static Stream<ConfigurationProperty> texts(Environment environment, String prefix, Class<?> owner) {
+        ConfigurationPropertyName root = ConfigurationPropertyName.of(prefix);
+        List<ConfigurationPropertyName> options = writable(owner)
+                .filter(option -> option.getPropertyType() == String.class
+                        || option.getName().equals("partitions"))
+                .map(option -> root.append(StringHelper.camelCaseToDash(option.getName())))
+                .toList();
+        Set<ConfigurationPropertyName> seen = new HashSet<>();
+        return sources(environment)
+                .flatMap(source -> properties(source, root))
+                .filter(property -> options.stream()
+                        .anyMatch(
+                                option -> option.equals(property.getName()) || option.isAncestorOf(property.getName())))
+                .filter(property -> seen.add(property.getName()));
+    }
+
+    private static Stream<IterableConfigurationPropertySource> sources(Environment environment) {
         return StreamSupport.stream(
                         ConfigurationPropertySources.get(environment).spliterator(), false)
                 .filter(IterableConfigurationPropertySource.class::isInstance)
-                .map(IterableConfigurationPropertySource.class::cast)
-                .flatMap(source -> source.stream()
-                        .filter(root::isAncestorOf)
-                        .map(source::getConfigurationProperty)
-                        .filter(Objects::nonNull)
-                        .filter(property -> !isRead(property, source, root, owner)))
-                .map(SpringOptions::asWritten)
-                .distinct();
+                .map(IterableConfigurationPropertySource.class::cast);
+    }
+
+    private static Stream<ConfigurationProperty> properties(
+            IterableConfigurationPropertySource source, ConfigurationPropertyName root) {
+        return source.stream()
+                .filter(root::isAncestorOf)
+                .map(source::getConfigurationProperty)
+                .filter(Objects::nonNull);
     }
 
     private static boolean isRead(

@@ -4,6 +4,9 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,11 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ByteArrayResource;
 
 @ExtendWith(OutputCaptureExtension.class)
 final class PropertyCheckTest {
@@ -91,6 +98,49 @@ final class PropertyCheckTest {
                 .run(context -> assertThat(context).doesNotHaveBean(RedlockClusterService.class));
 
         assertThat(log.getAll()).containsOnlyOnce("camel.cluster.redlock.host is not an option");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            partitions.land: [se, no, dk]    | partitions.land[1] from no to false
+            partitions.store: [1, 007]       | partitions.store[1] from 007 to 7
+            partitions: {store: [010]}       | partitions.store[0] from 010 to 8
+            partitions.store: 010 # ten      | partitions.store from 010 to 8
+            partitions.release: [&new 1.10]  | partitions.release[0] from 1.10 to 1.1
+            clusterId: off                   | clusterid from off to false
+            password: 0123456                | password into a number or a boolean
+            """)
+    void warnsOfTextThatYamlHasChanged(String line, String warning, CapturedOutput log) throws IOException {
+        withYaml(line).run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log.getAll())
+                .containsOnlyOnce("YAML has changed")
+                .contains("camel.cluster.redlock." + warning + ". Put the value in quotes")
+                .doesNotContain("123456", "42798");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "partitions.land: [se, 'no', \"007\"]",
+                "partitions.store: [1, 20, true, 1.5]",
+                "partitions.shard: 30",
+                "password: 1234",
+                "balance: yes",
+                "drift-factor: 0.010"
+            })
+    void acceptsTextThatYamlKeepsAndOtherTypes(String line, CapturedOutput log) throws IOException {
+        withYaml(line).run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log.getAll()).doesNotContain("YAML has changed");
+    }
+
+    private ApplicationContextRunner withYaml(String line) throws IOException {
+        byte[] file = ("camel.cluster.redlock:\r\n  " + line + "\r\n").getBytes(StandardCharsets.UTF_8);
+        List<PropertySource<?>> yaml =
+                new YamlPropertySourceLoader().load("application.yaml", new ByteArrayResource(file));
+        return application.withInitializer(
+                context -> yaml.forEach(context.getEnvironment().getPropertySources()::addFirst));
     }
 
     private ApplicationContextRunner withVariables(Map<String, Object> variables) {

@@ -49,7 +49,7 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
 
     /** Checks the option, and adds the routes as soon as the context has its templates. */
     public void addTo(CamelContext context) {
-        Partitions.parse(option.get());
+        Partitions.warnings(option.get()).forEach(LOG::warn);
         removeFrom(context); // Camel initializes the service again at each restart
         context.addLifecycleStrategy(this);
         if (!option.get().isEmpty()) {

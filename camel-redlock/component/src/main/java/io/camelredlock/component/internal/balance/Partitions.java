@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,7 +24,31 @@ final class Partitions {
     /** Spring Boot and Camel turn a YAML list into one key per item. */
     private static final Pattern INDEX = Pattern.compile("(\\.\\d+|\\[\\d+])$");
 
+    private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:-|\\.\\.)(\\d{1,9})");
+
     private Partitions() {}
+
+    /** Checks the option, and returns a warning for each name that looks like a range. A last comma confirms the names. */
+    static List<String> warnings(Map<String, ?> option) {
+        List<String> warnings = new ArrayList<>();
+        parse(option).forEach((template, names) -> {
+            List<String> ranges = names.stream().filter(Partitions::isRange).toList();
+            boolean areShards = ranges.size() > 1 && ranges.size() == names.size();
+            if (!ranges.isEmpty()
+                    && !areShards
+                    && !String.valueOf(option.get(template)).strip().endsWith(",")) {
+                warnings.add("partitions." + template + " has one partition with the name '" + ranges.get(0)
+                        + "', not a range. List each name, or give a number: 10 means 0 to 9."
+                        + " If you mean that name, write the names with commas and end with a comma");
+            }
+        });
+        return warnings;
+    }
+
+    private static boolean isRange(String name) {
+        Matcher range = RANGE.matcher(name);
+        return range.matches() && Integer.parseInt(range.group(1)) < Integer.parseInt(range.group(2));
+    }
 
     /** Returns the names of the partitions by template. Throws {@link IllegalArgumentException} for a bad value. */
     static Map<String, List<String>> parse(Map<String, ?> option) {

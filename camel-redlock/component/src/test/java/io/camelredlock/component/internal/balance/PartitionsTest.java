@@ -28,6 +28,21 @@ final class PartitionsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"1-10", "01..10", "1-5, 8"})
+    void warnsOfANameThatLooksLikeARange(String value) {
+        assertThat(Partitions.warnings(Map.of("tenant", value)))
+                .singleElement()
+                .asString()
+                .startsWith("partitions.tenant has one partition with the name '" + value.replace(", 8", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1-10,", "0-99,100-199", "2026-01", "eu-1", "10"})
+    void acceptsOtherNamesWithDashes(String value) {
+        assertThat(Partitions.warnings(Map.of("tenant", value))).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {"", "0", "-3", "10001", "99999999999999999999", "a,,b", "a,a", "a b", "a:b", "a?delete=true"})
     void refusesABadValueByName(String value) {
