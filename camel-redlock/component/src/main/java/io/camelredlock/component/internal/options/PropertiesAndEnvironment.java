@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.options;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.camelredlock.component.RedlockClusterService;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.camel.CamelContext;
 import org.apache.camel.support.PropertyBindingSupport;
@@ -38,13 +41,17 @@ public final class PropertiesAndEnvironment {
 
     public PropertiesAndEnvironment(CamelContext context, Map<String, String> environment, Properties system) {
         this.context = context;
-        read(context.getPropertiesComponent().loadProperties(PropertiesAndEnvironment::isOption));
+        Map<String, String> listed =
+                optionsIn(context.getPropertiesComponent().loadProperties(PropertiesAndEnvironment::isOption));
+        Map<String, String> variables = new TreeMap<>();
         environment.forEach((variable, value) -> {
             if (variable.startsWith(VARIABLE_PREFIX)) {
-                read(optionOf(variable), value);
+                String option = optionOf(variable);
+                variables.put(option, value);
+                listed.remove(option.replace('-', '.')); // Quarkus also lists each variable, with dots.
             }
         });
-        read(system);
+        List.of(listed, variables, optionsIn(system)).forEach(this::read);
     }
 
     /** Camel keeps a byte order mark in the first key. Applying that line now could change the keys of a running cluster. */
@@ -109,19 +116,51 @@ public final class PropertiesAndEnvironment {
     }
 
     /** Iterates by name, because Camel's subclass of Properties supports no other way. */
-    private void read(Properties properties) {
+    private static Map<String, String> optionsIn(Properties properties) {
+        Map<String, String> found = new LinkedHashMap<>();
         properties.stringPropertyNames().stream()
                 .filter(name -> name.startsWith(PREFIX))
-                .forEach(name -> read(name.substring(PREFIX.length()), properties.getProperty(name)));
+                .forEach(name -> found.put(name.substring(PREFIX.length()), properties.getProperty(name)));
+        return found;
     }
 
-    private void read(String option, String value) {
-        if (option.startsWith(ATTRIBUTES)) {
-            attributes.put(option.substring(ATTRIBUTES.length()), value);
-        } else if (option.startsWith(PARTITIONS)) {
-            partitions.put(option.substring(PARTITIONS.length()), value);
-        } else {
-            options.put(StringHelper.dashToCamelCase(option), value);
+    /** A source replaces the whole list of a template, however an earlier one spelt its name. */
+    private void read(Map<String, String> source) {
+        Set<String> replaced =
+                source.keySet().stream().map(PropertiesAndEnvironment::letters).collect(toSet());
+        partitions.keySet().removeIf(template -> replaced.contains(letters(PARTITIONS + template)));
+        source.forEach((option, value) -> {
+            if (option.startsWith(ATTRIBUTES)) {
+                attributes.put(option.substring(ATTRIBUTES.length()), value);
+            } else if (option.startsWith(PARTITIONS)) {
+                readPartitions(option, value, source);
+            } else if (!isDotted(option)) {
+                options.put(StringHelper.dashToCamelCase(option), value);
+            }
+        });
+        source.keySet().stream()
+                .filter(PropertiesAndEnvironment::isDotted)
+                .forEach(option ->
+                        options.put(StringHelper.dashToCamelCase(option.replace('.', '-')), source.get(option)));
+    }
+
+    /** Quarkus lists a variable of the file {@code .env} only as {@code key.prefix}. It overrides the properties. */
+    private static boolean isDotted(String option) {
+        return option.contains(".") && SERVICE.getOptionType(option.replace(".", ""), true) != null;
+    }
+
+    /** Quarkus lists a YAML list twice: by index, and joined by commas. A last comma keeps a single number from being a count. */
+    private void readPartitions(String option, String names, Map<String, String> source) {
+        String whole = option.replaceFirst("\\[\\d+]$", "");
+        if (whole.equals(option)) {
+            boolean isOneItem = names.equals(source.get(option + "[0]"));
+            partitions.put(option.substring(PARTITIONS.length()), isOneItem ? names + "," : names);
+        } else if (!source.containsKey(whole)) {
+            partitions.put(option.substring(PARTITIONS.length()), names);
         }
+    }
+
+    private static String letters(String option) {
+        return option.replaceAll("\\[\\d+]$|[-_.]", "").toLowerCase(Locale.ROOT);
     }
 }

@@ -159,6 +159,69 @@ final class PropertiesAndEnvironmentTest {
     }
 
     @Test
+    void takesVariablesThatQuarkusAlsoListsWithDots() throws Exception {
+        Map<String, String> environment = Map.of(
+                "CAMEL_CLUSTER_REDLOCK_KEY_PREFIX", "shop:",
+                "CAMEL_CLUSTER_REDLOCK_PARTITIONS_BIG_SHARD", "3",
+                "CAMEL_CLUSTER_REDLOCK_ATTRIBUTES_DATA_CENTER", "north");
+
+        RedlockClusterService service =
+                serviceFrom(environment, "key.prefix=shop:", "partitions.big.shard=3", "attributes.data.center=north");
+
+        assertThat(service)
+                .returns("shop:", RedlockClusterService::getKeyPrefix)
+                .returns(Map.of("big-shard", "3"), RedlockClusterService::getPartitions)
+                .returns(Map.of("data-center", "north"), RedlockClusterService::getAttributes);
+    }
+
+    @Test
+    void aVariableFromTheEnvFileOfQuarkusOverridesAProperty() throws Exception {
+        RedlockClusterService service =
+                serviceFrom(Map.of(), "keyPrefix=file:", "key.prefix=shop:", "max.ttl=30s", "maxTtl=40s");
+
+        assertThat(service.getKeyPrefix()).isEqualTo("shop:");
+        assertThat(service.getMaxTtl()).isEqualTo(30_000);
+    }
+
+    @Test
+    void readsOnceAListThatQuarkusListsTwice() throws Exception {
+        RedlockClusterService service = serviceFrom(
+                Map.of(),
+                "partitions.land=se,no",
+                "partitions.land[0]=se",
+                "partitions.land[1]=no",
+                "partitions.store=4711",
+                "partitions.store[0]=4711");
+
+        assertThat(service.getPartitions()).isEqualTo(Map.of("land", "se,no", "store", "4711,"));
+    }
+
+    @Test
+    void aVariableReplacesThePartitionsOfATemplateInAnySpelling() throws Exception {
+        RedlockClusterService service = serviceFrom(
+                Map.of("CAMEL_CLUSTER_REDLOCK_PARTITIONS_BIG_SHARD", "c"),
+                "partitions.bigShard[0]=a",
+                "partitions.bigShard[1]=b",
+                "partitions.other[0]=d");
+
+        assertThat(service.getPartitions()).isEqualTo(Map.of("big-shard", "c", "other[0]", "d"));
+    }
+
+    /** The context gets the properties after its start, so that it makes no service of them itself. */
+    private RedlockClusterService serviceFrom(Map<String, String> environment, String... listed) throws Exception {
+        CamelContext context = started(Map.of());
+        Properties properties = new Properties();
+        properties.setProperty("camel.cluster.redlock.nodes", dead(1));
+        Stream.of(listed)
+                .map(line -> line.split("=", 2))
+                .forEach(line -> properties.setProperty("camel.cluster.redlock." + line[0], line[1]));
+        context.getPropertiesComponent().setOverrideProperties(properties);
+        return new PropertiesAndEnvironment(context, environment, new Properties())
+                .service()
+                .orElseThrow();
+    }
+
+    @Test
     void attributesAndPartitionsComeFromPropertiesAndVariables() throws Exception {
         CamelContext context = started(Map.of());
         Properties system = new Properties();

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** Makes member ids unique whatever the user configures, because two members with one id would both lead. */
 public final class MemberId {
 
-    private static final SecureRandom RANDOM = new SecureRandom();
-
     private MemberId() {}
 
     /** {@code host-pid}, if nothing else is configured. */
@@ -20,9 +18,10 @@ public final class MemberId {
                 : configured;
     }
 
-    /** {@code name-random}. */
+    /** {@code name-random}. A static generator would be seeded while a native executable is built. */
     public static String unique(String name) {
-        return name + "-" + Integer.toHexString(RANDOM.nextInt() | 0x80000000).substring(0, 6);
+        return name + "-"
+                + Integer.toHexString(new SecureRandom().nextInt() | 0x80000000).substring(0, 6);
     }
 
     private static String host() {

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package application;
+
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import org.apache.camel.builder.RouteBuilder;
+
+public class Routes extends RouteBuilder {
+
+    @Override
+    public void configure() {
+        // Only the leader of "inbox" polls the folder.
+        from("master:inbox:file:{{inbox}}?move=done")
+                .routePolicy(new RedlockLeadershipPolicy())
+                .log("Importing ${file:name}");
+
+        // All members fire at night, and one of them does the work.
+        from("quartz:report?cron={{report.cron}}&trigger.timeZone=Europe/Berlin")
+                .to("redlock:report?operation=oncePerTick&catchUp=6h")
+                .log("Writing the report");
+    }
+}
