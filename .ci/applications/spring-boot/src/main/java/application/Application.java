@@ -6,6 +6,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
+/** Runs a poller and a nightly job, each on one member. */
 @SpringBootApplication
 public class Application extends RouteBuilder {
 

@@ -7,6 +7,7 @@ import io.camelredlock.core.TakeoverPendingException;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 
+/** Changes an order under its lock. */
 public class ChangeOrderRoute extends RouteBuilder {
 
     @Override

@@ -4,6 +4,7 @@ package io.camelredlock.manual;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import org.apache.camel.builder.RouteBuilder;
 
+/** Processes each file once. */
 public class FilesOnceRoute extends RouteBuilder {
 
     @Override

@@ -4,6 +4,7 @@ package io.camelredlock.manual;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
+/** Imports files on the leader of "inbox". */
 public class InboxRoute extends RouteBuilder {
 
     @Override

@@ -4,6 +4,7 @@ package io.camelredlock.manual;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import org.apache.camel.builder.RouteBuilder;
 
+/** Processes each order once. */
 public class MessagesOnceRoute extends RouteBuilder {
 
     @Override

@@ -4,6 +4,7 @@ package io.camelredlock.manual;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
+/** Imports rows on the leader of "orders". */
 public class OrdersTableRoute extends RouteBuilder {
 
     @Override

@@ -55,7 +55,7 @@ final class PagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"spring-boot"})
+    @ValueSource(strings = {"spring-boot", "quarkus"})
     void firstDeploymentIsShortAndComplete(String runtime) {
         List<ManualPage> pages = Stream.of(
                         "start/" + runtime, "guides/poller", "guides/nightly-job", "operate/production")

@@ -3,6 +3,7 @@ package io.camelredlock.manual;
 
 import org.apache.camel.builder.RouteBuilder;
 
+/** Writes the report on one member per tick. */
 public class ReportRoute extends RouteBuilder {
 
     @Override
