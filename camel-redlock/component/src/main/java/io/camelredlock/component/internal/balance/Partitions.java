@@ -28,21 +28,30 @@ final class Partitions {
 
     private Partitions() {}
 
-    /** Checks the option, and returns a warning for each name that looks like a range. A last comma confirms the names. */
+    /** Checks the option, and returns warnings for names that the user probably did not mean. A last comma confirms the names. */
     static List<String> warnings(Map<String, ?> option) {
         List<String> warnings = new ArrayList<>();
         parse(option).forEach((template, names) -> {
-            List<String> ranges = names.stream().filter(Partitions::isRange).toList();
-            boolean areShards = ranges.size() > 1 && ranges.size() == names.size();
-            if (!ranges.isEmpty()
-                    && !areShards
-                    && !String.valueOf(option.get(template)).strip().endsWith(",")) {
-                warnings.add("partitions." + template + " has one partition with the name '" + ranges.get(0)
-                        + "', not a range. List each name, or give a number: 10 means 0 to 9."
-                        + " If you mean that name, write the names with commas and end with a comma");
+            if (!String.valueOf(option.get(template)).strip().endsWith(",")) {
+                doubts(names)
+                        .forEach(doubt -> warnings.add("partitions." + template + " has one partition with the name "
+                                + doubt + ". If you mean that name, write the names with commas and end with a comma"));
             }
         });
         return warnings;
+    }
+
+    /** Several ranges and nothing else are the names of shards. Quarkus does not tell what a YAML file said before it became a boolean. */
+    private static Stream<String> doubts(List<String> names) {
+        boolean areShards = names.size() > 1 && names.stream().allMatch(Partitions::isRange);
+        return Stream.concat(
+                names.stream()
+                        .filter(name -> !areShards && isRange(name))
+                        .map(name -> "'" + name + "', not a range. List each name, or give a number: 10 means 0 to 9"),
+                names.stream()
+                        .filter(name -> name.equals("true") || name.equals("false"))
+                        .map(name ->
+                                "'" + name + "'. YAML reads no, off, yes and on as booleans, so put them in quotes"));
     }
 
     private static boolean isRange(String name) {

@@ -153,8 +153,8 @@ public final class PropertiesAndEnvironment {
     private void readPartitions(String option, String names, Map<String, String> source) {
         String whole = option.replaceFirst("\\[\\d+]$", "");
         if (whole.equals(option)) {
-            boolean isOneItem = names.equals(source.get(option + "[0]"));
-            partitions.put(option.substring(PARTITIONS.length()), isOneItem ? names + "," : names);
+            boolean isOneNumber = names.matches("\\d+") && names.equals(source.get(option + "[0]"));
+            partitions.put(option.substring(PARTITIONS.length()), isOneNumber ? names + "," : names);
         } else if (!source.containsKey(whole)) {
             partitions.put(option.substring(PARTITIONS.length()), names);
         }

@@ -36,9 +36,17 @@ final class PartitionsTest {
                 .startsWith("partitions.tenant has one partition with the name '" + value.replace(", 8", ""));
     }
 
+    @Test
+    void warnsOfANameThatYamlMayHaveTurnedIntoABoolean() {
+        assertThat(Partitions.warnings(Map.of("land", "se,false,dk")))
+                .singleElement()
+                .asString()
+                .startsWith("partitions.land has one partition with the name 'false'. YAML reads no");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"1-10,", "0-99,100-199", "2026-01", "eu-1", "10"})
-    void acceptsOtherNamesWithDashes(String value) {
+    @ValueSource(strings = {"true,false,", "no", "1-10,", "0-99,100-199", "2026-01", "eu-1", "10"})
+    void acceptsOtherNamesAndConfirmedOnes(String value) {
         assertThat(Partitions.warnings(Map.of("tenant", value))).isEmpty();
     }
 

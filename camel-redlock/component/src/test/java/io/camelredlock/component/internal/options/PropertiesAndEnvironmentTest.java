@@ -191,9 +191,11 @@ final class PropertiesAndEnvironmentTest {
                 "partitions.land[0]=se",
                 "partitions.land[1]=no",
                 "partitions.store=4711",
-                "partitions.store[0]=4711");
+                "partitions.store[0]=4711",
+                "partitions.one=1-3",
+                "partitions.one[0]=1-3");
 
-        assertThat(service.getPartitions()).isEqualTo(Map.of("land", "se,no", "store", "4711,"));
+        assertThat(service.getPartitions()).isEqualTo(Map.of("land", "se,no", "store", "4711,", "one", "1-3"));
     }
 
     @Test
