@@ -4,6 +4,7 @@ package application;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
+/** Runs a poller and a nightly job, each on one member. */
 public class Routes extends RouteBuilder {
 
     @Override
