@@ -4,6 +4,7 @@ package io.camelredlock.component;
 import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.NamespaceElection;
 import io.camelredlock.component.internal.lock.ShapeWarnings;
+import io.camelredlock.component.internal.lock.StepErrors;
 import io.camelredlock.component.internal.routes.NamespacePolicy;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.List;
@@ -80,6 +81,7 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
             exchange.setRouteStop(true);
             return;
         }
+        StepErrors.watchFromStart(exchange); // an exchange that never ends would hold up every hand-over
         exchange.setProperty(RedlockConstants.FENCING_TOKEN, token.getAsLong());
         if (header) {
             exchange.getMessage().setHeader(RedlockConstants.FENCING_TOKEN, token.getAsLong());

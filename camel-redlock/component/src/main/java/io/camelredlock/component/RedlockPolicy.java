@@ -99,7 +99,7 @@ public class RedlockPolicy implements Policy, LockSettings {
         Expression names = context.resolveLanguage(language).createExpression(resource);
         names.init(context);
         RedlockComponent redlock = context.getComponent(component, RedlockComponent.class);
-        return new LockedBlock(redlock.locks(), this, names, processor);
+        return new LockedBlock(context, redlock.locks(), this, names, processor);
     }
 
     /** The lock ends with the block, and with the exchange at the latest. */

@@ -9,6 +9,7 @@ import io.camelredlock.component.fixture.OneLockContext;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.camel.AggregationStrategy;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
@@ -24,6 +25,54 @@ class ErrorInStepIT extends OneLockContext {
     private static final Processor OVERFLOW = exchange -> {
         throw new StackOverflowError("too deep");
     };
+
+    private static final AggregationStrategy OVERFLOWING = (result, part) -> {
+        throw new StackOverflowError("too deep");
+    };
+
+    static Stream<Arguments> aggregations() {
+        return Stream.of(
+                row(
+                        "split",
+                        r -> r.from("direct:in")
+                                .to("redlock:a")
+                                .split(r.constant("1,2"), OVERFLOWING)
+                                .log("part")
+                                .end()
+                                .to("direct:next")),
+                row(
+                        "parallel multicast",
+                        r -> r.from("direct:in")
+                                .to("redlock:a")
+                                .multicast(OVERFLOWING)
+                                .parallelProcessing()
+                                .to("mock:a", "mock:b")
+                                .end()
+                                .to("direct:next")),
+                row(
+                        "parts that lock",
+                        r -> r.from("direct:in")
+                                .split(r.constant("1,2"), OVERFLOWING)
+                                .shareUnitOfWork()
+                                .to("redlock:a")
+                                .end()
+                                .to("direct:next")),
+                row(
+                        "recipientList",
+                        r -> r.from("direct:in")
+                                .to("redlock:a")
+                                .recipientList(r.constant("mock:a"))
+                                .aggregationStrategy(OVERFLOWING)
+                                .end()
+                                .to("direct:next")),
+                row("enrich", r -> {
+                    r.from("direct:in")
+                            .to("redlock:a")
+                            .enrich("direct:resource", OVERFLOWING)
+                            .to("direct:next");
+                    r.from("direct:resource").threads(1).log("resource");
+                }));
+    }
 
     static Stream<Arguments> routes() {
         RedlockPolicy policy = new RedlockPolicy();
@@ -64,7 +113,7 @@ class ErrorInStepIT extends OneLockContext {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("routes")
+    @MethodSource({"routes", "aggregations"})
     void anErrorFailsTheExchangeAndFreesTheLock(String where, Consumer<RouteBuilder> route) throws Exception {
         startRoutes(route.andThen(r -> r.from("direct:next").process(locks.journal.step("next"))));
 

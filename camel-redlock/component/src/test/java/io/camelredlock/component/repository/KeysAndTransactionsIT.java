@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.Exchange;
 import org.apache.camel.component.jms.JmsComponent;
+import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +93,53 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
         awaitNoLeases();
     }
 
+    /** Camel clears this mark when the transaction has rolled back, so the exchange looks successful. */
+    @ParameterizedTest
+    @CsvSource({"true,true,true", "true,false,true", "true,false,false", "false,true,true", "false,false,false"})
+    void markRollbackOnlyLastFreesTheKey(boolean inTransaction, boolean reported, boolean byHandler) throws Exception {
+        if (!reported) {
+            transactions.setTransactionSynchronization(DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
+        }
+        a.start(r -> {
+            r.onException(IOException.class).handled(true).markRollbackOnlyLast();
+            r.from("direct:in").to(inTransaction ? "direct:transaction" : "direct:key");
+            r.from("direct:key")
+                    .idempotentConsumer(r.body(), a.once)
+                    .to(inTransaction ? "direct:row" : "direct:transaction");
+            r.from("direct:row").process(this::insert);
+            TransactedDefinition steps = r.from("direct:transaction")
+                    .transacted("REQUIRES_NEW")
+                    .to(inTransaction ? "direct:key" : "direct:row");
+            if (byHandler) {
+                steps.process(this::failOnce);
+            } else {
+                steps.filter(exchange -> !failed.getAndSet(true)).markRollbackOnlyLast();
+            }
+        });
+
+        for (int delivery = 0; delivery < 3; delivery++) {
+            assertThat(a.send("a").getException()).isNull();
+        }
+
+        assertThat(failed).isTrue();
+        assertThat(sql.queryForList("select name from item", String.class)).containsExactly("a");
+        awaitNoLeases();
+    }
+
+    @Test
+    void aSideTransactionThatRollsBackLeavesTheKeyToTheMainOne() throws Exception {
+        a.start(r -> {
+            once(r).to("direct:main");
+            r.from("direct:main").transacted("REQUIRED").process(this::insert).to("direct:audit");
+            r.from("direct:audit").transacted("REQUIRES_NEW").markRollbackOnlyLast();
+        });
+
+        a.send("a");
+        a.send("a");
+
+        assertThat(sql.queryForList("select name from item", String.class)).containsExactly("a");
+    }
+
     @Test
     void theRollbackOfACallerOutsideCamelFreesTheKey() throws Exception {
         a.start(r -> once(r).process(this::insert));
@@ -118,8 +166,10 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
         assertThat(a.once.contains("7")).as("in progress in the queue").isTrue();
     }
 
-    @Test
-    void aFailedCommitOfTheConsumerLosesNoForwardedMessage() throws Exception {
+    /** The warning at the start names both ways: a manager that reports its commits, or a send outside the transaction. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailedCommitOfTheConsumerLosesNoForwardedMessage(boolean reported) throws Exception {
         JmsComponent jms = BROKER.transacted();
         JmsTransactionManager manager = new JmsTransactionManager(jms.getConnectionFactory()) {
             private static final long serialVersionUID = 1;
@@ -135,26 +185,33 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
         };
         manager.setTransactionSynchronization(JmsTransactionManager.SYNCHRONIZATION_ALWAYS);
         jms.setTransactionManager(manager);
+        if (!reported) {
+            manager.setTransactionSynchronization(JmsTransactionManager.SYNCHRONIZATION_NEVER);
+        }
         a.context.addComponent("jms", jms);
         a.context.addComponent("plain", BROKER.component());
         a.start(r -> {
             r.from("direct:in").to("plain:orders");
             r.from("jms:orders")
+                    .process(journal.step("received"))
                     .idempotentConsumer(r.body(), a.once)
-                    .to("jms:accepted")
+                    .to(reported ? "jms:accepted" : "plain:accepted")
                     .process(journal.step("forwarded"));
             r.from("plain:accepted").process(journal.step("arrived"));
         });
 
         a.send("7");
 
-        soon().until(() -> journal.has("arrived"));
-        assertThat(journal.entries()).containsExactly("forwarded", "forwarded", "arrived");
+        soon().until(() -> journal.has("arrived") && journal.count("received") == 2);
+        a.context.getRouteController().stopAllRoutes();
+        assertThat(journal.count("forwarded")).isEqualTo(reported ? 2 : 1);
+        assertThat(journal.count("arrived")).isOne();
         awaitNoLeases();
     }
 
-    @Test
-    void aRetryOfTheSubRouteDoesTheWork() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRetryOfTheSubRouteDoesTheWork(boolean removeOnFailure) throws Exception {
         a.start(r -> {
             r.from("direct:in")
                     .errorHandler(r.defaultErrorHandler().maximumRedeliveries(1).redeliveryDelay(0))
@@ -162,6 +219,7 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
             r.from("direct:book")
                     .errorHandler(r.noErrorHandler())
                     .idempotentConsumer(r.body(), a.once)
+                    .removeOnFailure(removeOnFailure)
                     .process(this::failOnce)
                     .process(journal.step("work"));
         });
@@ -169,7 +227,51 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
         assertThat(a.send("7").getException()).isNull();
 
         assertThat(journal.entries()).containsExactly("work");
+        awaitNoLeases();
         assertThat(a.once.contains("7")).isTrue();
+    }
+
+    /** The error handler of the sub-route marks the exchange as failed, and Camel never clears that mark. */
+    @Test
+    void aRetryAfterADoCatchMarksTheKey() throws Exception {
+        a.start(r -> {
+            r.from("direct:in")
+                    .loop(2)
+                    .doTry()
+                    .to("direct:book")
+                    .doCatch(IOException.class)
+                    .log("failed");
+            r.from("direct:book")
+                    .idempotentConsumer(r.body(), a.once)
+                    .process(this::failOnce)
+                    .process(journal.step("work"));
+        });
+
+        assertThat(a.send("7").getException()).isNull();
+        assertThat(a.send("7").getException()).isNull();
+
+        assertThat(journal.entries()).containsExactly("work");
+    }
+
+    @Test
+    void retriesThatAllFailReportTheFailureAndMarkTheKeyWithoutRemoveOnFailure() throws Exception {
+        a.start(r -> {
+            r.from("direct:in")
+                    .errorHandler(r.defaultErrorHandler().maximumRedeliveries(2).redeliveryDelay(0))
+                    .to("direct:book");
+            r.from("direct:book")
+                    .errorHandler(r.noErrorHandler())
+                    .idempotentConsumer(r.body(), a.once)
+                    .removeOnFailure(false)
+                    .process(journal.step("attempt"))
+                    .throwException(new IOException("a lasting fault"));
+        });
+
+        assertThat(a.send("7").getException()).hasMessage("a lasting fault");
+        assertThat(a.send("7").getException()).isNull();
+
+        assertThat(journal.count("attempt")).isEqualTo(3);
+        awaitNoLeases();
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.support.ScheduledPollConsumer;
 
 /** A Camel context with default options and the repository "orders", which is bound as {@code once}. */
 final class OnceMember implements AutoCloseable {
@@ -61,6 +62,14 @@ final class OnceMember implements AutoCloseable {
 
     CompletableFuture<Exchange> sendAsync(String key) {
         return CompletableFuture.supplyAsync(() -> send(key), task -> new Thread(task, "sender").start());
+    }
+
+    /** Waits until the route "files" has made a whole further poll. */
+    void awaitPolls() {
+        ScheduledPollConsumer consumer =
+                (ScheduledPollConsumer) context.getRoute("files").getConsumer();
+        long before = consumer.getCounter();
+        TwoOnceMembers.soon().until(() -> consumer.getCounter() >= before + 2);
     }
 
     /** Returns the keys of all leases on work in progress, on any node. */

@@ -10,17 +10,12 @@ import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.CapturedLog;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.camel.builder.LambdaRouteBuilder;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,22 +31,10 @@ final class RepositoryRulesIT {
     @RegisterExtension
     static final JmsBroker BROKER = new JmsBroker();
 
-    @TempDir
-    static Path root;
-
-    private static FolderServers servers;
+    @RegisterExtension
+    static final ServedFolders FOLDERS = new ServedFolders();
 
     private OnceMember member;
-
-    @BeforeAll
-    static void startServers() throws Exception {
-        servers = new FolderServers(root);
-    }
-
-    @AfterAll
-    static void stopServers() throws IOException {
-        servers.close();
-    }
 
     @BeforeEach
     void createMember(RedisNodes nodes) {
@@ -74,7 +57,7 @@ final class RepositoryRulesIT {
             sftp | idempotent=true&idempotentRepository=#once&inProgressRepository=#once | Set only one
             """)
     void refusesAFolderThatCannotWork(String scheme, String options, String reason) {
-        assertThatThrownBy(() -> member.start(folder(servers.uri(scheme, "in", options))))
+        assertThatThrownBy(() -> member.start(folder(FOLDERS.servers().uri(scheme, "in", options))))
                 .hasStackTraceContaining("Route 'files' cannot use RedlockIdempotentRepository 'orders'")
                 .hasStackTraceContaining(reason);
     }
@@ -85,7 +68,7 @@ final class RepositoryRulesIT {
         service.setNodes(REDIS.nodes().addresses());
         member.context.addService(service);
         member.start(r -> IdempotentConsumerIT.once(r).stop());
-        String uri = "master:files:" + servers.uri("file", "in", "inProgressRepository=#once");
+        String uri = "master:files:" + FOLDERS.servers().uri("file", "in", "inProgressRepository=#once");
 
         assertThatThrownBy(() -> member.context.addRoutes(TestRoutes.of(folder(uri))))
                 .hasStackTraceContaining("Route 'files' cannot use");
@@ -104,7 +87,7 @@ final class RepositoryRulesIT {
             ftp  | idempotentRepository=#once&noop=true&maxMessagesPerPoll=5                         | Set maxHold
             """)
     void warnsOfAFolderThatMaySkipOrRepeatFiles(String scheme, String options, String reason) throws Exception {
-        assertThat(warningsOf(folder(servers.uri(scheme, "in", options))))
+        assertThat(warningsOf(folder(FOLDERS.servers().uri(scheme, "in", options))))
                 .singleElement()
                 .asString()
                 .contains("Route 'files'", reason);
@@ -139,7 +122,7 @@ final class RepositoryRulesIT {
     void acceptsTheRecommendedOptionsInSilence(FolderSetup setup) throws Exception {
         member.once.setMaxHold(300_000);
 
-        assertThat(warningsOf(folder(servers.uri(setup.scheme, "in", setup.options))))
+        assertThat(warningsOf(folder(FOLDERS.servers().uri(setup.scheme, "in", setup.options))))
                 .isEmpty();
     }
 

@@ -13,16 +13,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.impl.engine.PooledExchangeFactory;
-import org.apache.camel.support.ScheduledPollConsumer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,24 +29,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("camel-contract")
 final class SharedFolderIT extends TwoOnceMembers {
 
-    @TempDir
-    static Path root;
+    @RegisterExtension
+    static final ServedFolders FOLDERS = new ServedFolders();
 
-    private static FolderServers servers;
-
-    private final Path folder = root.resolve(UUID.randomUUID().toString());
+    private final Path folder = FOLDERS.newFolder();
     private final Processor work =
             exchange -> journal.write(exchange.getMessage().getBody(String.class));
-
-    @BeforeAll
-    static void startServers() throws Exception {
-        servers = new FolderServers(root);
-    }
-
-    @AfterAll
-    static void stopServers() throws IOException {
-        servers.close();
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -85,10 +70,10 @@ final class SharedFolderIT extends TwoOnceMembers {
 
         b.start(r -> r.from(uri(FILE_NOOP, "")).routeId("files").process(work));
         soon().until(() -> journal.entries().containsAll(others));
-        awaitPolls(b);
+        b.awaitPolls();
         workMayEnd.countDown();
-        awaitPolls(a);
-        awaitPolls(b);
+        a.awaitPolls();
+        b.awaitPolls();
 
         assertThat(journal.entries()).hasSize(others.size() + 2).contains("a ends");
     }
@@ -140,7 +125,7 @@ final class SharedFolderIT extends TwoOnceMembers {
 
         Files.writeString(file, "more", StandardOpenOption.APPEND);
         b.start(r -> r.from(uri(FILE_MOVE, "")).routeId("files").process(journal.step("b")));
-        awaitPolls(b);
+        b.awaitPolls();
 
         assertThat(journal.entries()).containsExactly("a begins");
     }
@@ -157,6 +142,29 @@ final class SharedFolderIT extends TwoOnceMembers {
         Files.move(Files.writeString(folder.resolve(".rest"), "whole"), file, StandardCopyOption.ATOMIC_MOVE);
 
         awaitFinished(List.of("whole"));
+    }
+
+    @Test
+    void aFileThatGrowsWhileAPollEnrichWaitsRunsOnce() throws Exception {
+        Path file = Files.createFile(Files.createDirectories(folder).resolve("upload.txt"));
+        String options = FILE_NOOP.options.replace("=idempotent&", "=idempotent-changed&")
+                + "&readLockCheckInterval=50&readLockTimeout=60000";
+        startBoth(r -> r.from("direct:in")
+                .pollEnrich()
+                .constant(uri("file", options))
+                .timeout(0)
+                .filter(r.body().isNotNull())
+                .process(work));
+        CompletableFuture<Exchange> polling = a.sendAsync("poll");
+        soon().until(() ->
+                !nodes.get(0).keys("*redlock-once:orders:upload.txt-0-*").isEmpty());
+
+        Files.move(Files.writeString(folder.resolve(".rest"), "whole"), file, StandardCopyOption.ATOMIC_MOVE);
+
+        assertThat(polling.get().getException()).isNull();
+        awaitNoLeases();
+        assertThat(b.send("poll").getException()).isNull();
+        assertThat(journal.entries()).containsExactly("whole");
     }
 
     @ParameterizedTest
@@ -209,12 +217,12 @@ final class SharedFolderIT extends TwoOnceMembers {
     @Test
     void aFailedDownloadBlocksNoFileThatIsMoved() throws Exception {
         List<String> files = FolderSetup.deliver(folder, 0, 6);
-        servers.downloadsToBreak.set(2);
+        FOLDERS.servers().downloadsToBreak.set(2);
 
         a.start(r -> r.from(uri(SFTP_MOVE, "")).routeId("files").process(work));
 
         soon().until(() -> journal.entries().containsAll(files));
-        assertThat(servers.downloadsToBreak).hasValue(0);
+        assertThat(FOLDERS.servers().downloadsToBreak).hasValue(0);
         awaitNoLeases();
     }
 
@@ -222,13 +230,13 @@ final class SharedFolderIT extends TwoOnceMembers {
     @Tag("slow")
     void maxHoldFreesAFileThatStaysAfterAFailedDownload() throws Exception {
         List<String> files = FolderSetup.deliver(folder, 0, 1);
-        servers.downloadsToBreak.set(1);
+        FOLDERS.servers().downloadsToBreak.set(1);
         a.once.setMaxHold(1_000);
 
         a.withShortTtl().start(r -> r.from(uri(SFTP_NOOP, "")).routeId("files").process(work));
 
         soon().until(() -> journal.entries().equals(files));
-        assertThat(servers.downloadsToBreak).hasValue(0);
+        assertThat(FOLDERS.servers().downloadsToBreak).hasValue(0);
         awaitNoLeases();
     }
 
@@ -237,24 +245,17 @@ final class SharedFolderIT extends TwoOnceMembers {
     }
 
     private String uri(String scheme, String options) {
-        return servers.uri(scheme, folder.getFileName().toString(), options + "&initialDelay=0&delay=20");
+        return FOLDERS.servers().uri(scheme, folder.getFileName().toString(), options + "&initialDelay=0&delay=20");
     }
 
     /** Also waits for further polls, which must repeat nothing. */
     private void awaitFinished(List<String> files) {
         soon().until(() -> journal.entries().containsAll(files));
-        awaitPolls(a);
-        awaitPolls(b);
+        a.awaitPolls();
+        b.awaitPolls();
         awaitNoLeases();
         assertThat(journal.entries())
                 .filteredOn(entry -> !entry.equals("failed"))
                 .containsExactlyInAnyOrderElementsOf(files);
-    }
-
-    private static void awaitPolls(OnceMember member) {
-        ScheduledPollConsumer consumer =
-                (ScheduledPollConsumer) member.context.getRoute("files").getConsumer();
-        long before = consumer.getCounter();
-        soon().until(() -> consumer.getCounter() >= before + 2);
     }
 }

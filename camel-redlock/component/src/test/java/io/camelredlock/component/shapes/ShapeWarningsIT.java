@@ -3,16 +3,21 @@ package io.camelredlock.component.shapes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.recipes.Once;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Exchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +72,24 @@ class ShapeWarningsIT extends OneLockContext {
         assertThat(locks.send("direct:in").getException()).isNull();
 
         assertThat(log.toString(UTF_8)).contains("shareUnitOfWork hold all permits");
+    }
+
+    @Test
+    void aLongWaitNamesItsKey() throws Exception {
+        RedlockIdempotentRepository once = new RedlockIdempotentRepository("orders");
+        startRoutes(r ->
+                r.from("direct:in").idempotentConsumer(r.constant("7"), once).process(locks.journal.step("work")));
+        Once.Claim other =
+                new Once(locks.component().redlock(), "orders").begin("7").orElseThrow();
+
+        CompletableFuture<Exchange> waiting = locks.sendAsync("direct:in");
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(log.toString(UTF_8)).contains("has waited 10000 ms for the key orders:7"));
+        other.close();
+        assertThat(waiting.get().getException()).isNull();
+        assertThat(locks.journal.entries()).containsExactly("work");
     }
 
     @Test

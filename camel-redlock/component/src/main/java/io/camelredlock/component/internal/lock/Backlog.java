@@ -17,7 +17,7 @@ final class Backlog {
 
     /** Ask before the step. An exchange that has passed another lock step may have left the consumer's thread. */
     static boolean holdsBack(LockSettings settings, Exchange exchange) {
-        if (settings.getPermits() <= 1 || StepErrors.isWatched(exchange)) {
+        if (settings.getPermits() <= 1 || StepErrors.hasMetLock(exchange)) {
             return false;
         }
         Endpoint from = exchange.getFromEndpoint();

@@ -27,6 +27,8 @@ import java.util.function.Supplier;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
+import org.apache.camel.Ordered;
+import org.apache.camel.support.SynchronizationAdapter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,9 +55,13 @@ public final class ComponentLocks {
         this.engine = engine;
     }
 
+    boolean isStarted() {
+        return started.getAsBoolean();
+    }
+
     /** The executor on which a step receives its result. */
     Executor resultThreads(boolean synchronous) {
-        if (!started.getAsBoolean()) {
+        if (!isStarted()) {
             throw new RejectedExecutionException("the redlock component is not started");
         }
         return AsyncStep.threads(synchronous, engine.get().routes());
@@ -96,7 +102,7 @@ public final class ComponentLocks {
     }
 
     /** Gives a new lease to the exchange, and sets the result headers. */
-    public void hold(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
+    ExchangeLock hold(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
         ExchangeLock lock = register(lease, purpose, settings);
         ExchangeLocks.add(lock, exchange);
         ResultHeaders.acquired(exchange, purpose.names(), lock);
@@ -104,6 +110,23 @@ public final class ComponentLocks {
                 && settings instanceof Endpoint
                 && heldByParts(purpose.names(), exchange) >= settings.getPermits()) {
             ShapeWarnings.partsHoldAllPermits(exchange);
+        }
+        return lock;
+    }
+
+    /** Gives the lease of a tick to the exchange, and returns the work that must end before its release. */
+    public WorkEnd holdTick(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
+        return hold(exchange, lease, purpose, settings).beginWork(exchange);
+    }
+
+    /** The steps of onCompletion run before a consumer commits, and may ask for a lock that awaits that commit. */
+    void releaseKeptForCommit(List<String> resources, Exchange exchange) {
+        if (WorkEndTransactions.isOnThreadOfJmsConsumer(exchange)) {
+            WorkEnd.Waiter waiter = WorkEnd.Waiter.of(exchange);
+            held.values().stream()
+                    .filter(lock -> lock.isEnded() && lock.purpose().isOfLockStep())
+                    .filter(lock -> lock.purpose().names().stream().anyMatch(resources::contains))
+                    .forEach(lock -> lock.work().ifPresent(work -> work.stopWaitingFor(waiter)));
         }
     }
 
@@ -115,10 +138,28 @@ public final class ComponentLocks {
                         .count();
     }
 
-    /** Fails the exchange if it loses a lease that is no lock of the route. The caller releases the lease. */
-    public void guard(Exchange exchange, Lease lease) {
-        ExchangeLocks.add(register(lease, LockPurpose.GUARD, Terms.GUARDED), exchange);
+    /**
+     * Fails the exchange if it loses a lease that is no lock of the route. The caller releases the lease.
+     *
+     * @return whether such a loss has kept a step from running
+     */
+    public BooleanSupplier guard(Exchange exchange, Lease lease) {
+        ExchangeLock lock = register(lease, LockPurpose.GUARD, Terms.GUARDED);
+        ExchangeLocks.add(lock, exchange);
         ResultHeaders.addFencingToken(exchange.getMessage(), lease);
+        exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+            @Override
+            public void onFailure(Exchange failed) {
+                ExchangeLocks.abandonIfStillWorking(failed);
+            }
+
+            /** Before Camel removes the key. */
+            @Override
+            public int getOrder() {
+                return Ordered.HIGHEST;
+            }
+        });
+        return lock::isCutShort;
     }
 
     ExchangeLock register(Lease lease, LockPurpose purpose, LockSettings settings) {

@@ -21,6 +21,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.support.ExchangeHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,10 @@ final class ExchangeLock {
         static final Terms GUARDED = new Terms(RedlockScope.exchange, OnLost.fail, PASSED.minHold());
     }
 
+    /** The work under a lock that may outlast its exchange, and the route in which it began. */
+    private record Work(
+            WorkEnd end, CompletionStage<?> ended, @Nullable Route route) {}
+
     private static final Logger LOG = LoggerFactory.getLogger(ExchangeLock.class);
 
     private final Lease lease;
@@ -50,10 +56,12 @@ final class ExchangeLock {
     private volatile Function<Exchange, String> holder = asking -> "an exchange of this context";
     private volatile Predicate<Exchange> owner = asking -> false;
     private volatile @Nullable String routeId;
+    private volatile @Nullable Work work;
     private volatile boolean ofCompletion;
     private volatile boolean lossReported;
     private volatile boolean ended;
     private volatile boolean abandoned;
+    private volatile boolean mustExpire;
 
     ExchangeLock(Lease lease, LockPurpose purpose, Terms terms, Supplier<CamelEngine> engine, Runnable onReleased) {
         this.lease = lease;
@@ -140,20 +148,58 @@ final class ExchangeLock {
         return !terms.minHold().toCompletableFuture().isDone();
     }
 
-    /** Ends the lock with its exchange. */
+    /** Begins the work of a tick, or that of a lock in a transaction. Any other work ends with its exchange. */
+    WorkEnd beginWork(Exchange exchange) {
+        CompletableFuture<?> workEnded = new CompletableFuture<>();
+        WorkEnd end = WorkEnd.ofExchange(exchange, (outcome, failure) -> {
+            try {
+                purpose.ending()
+                        .ended(outcome, failure, isCutShort() || (hasLostLease() && outcome != WorkEnd.Outcome.DONE));
+            } finally {
+                workEnded.complete(null);
+            }
+        });
+        work = new Work(end, workEnded, ExchangeHelper.getRoute(exchange));
+        return end;
+    }
+
+    Optional<WorkEnd> work() {
+        return Optional.ofNullable(work).map(Work::end);
+    }
+
+    /**
+     * Ends the lock with its exchange, and releases it when its work has ended.
+     *
+     * <p>A lock or permit does not wait for a transaction in which further steps may follow, such as the other parts of
+     * a split. Those could wait for other locks while they keep this one, and every waiter would wait for the whole
+     * batch. The route must ask for that with shareUnitOfWork, and the log says so.
+     */
     void complete(Exchange exchange) {
-        try {
-            purpose.ending().completed(exchange, isLost() && (lossReported || LockPurpose.hasFailed(exchange)));
-        } finally {
-            if (purpose.kind() != LockPurpose.Kind.GUARD) {
+        Work open = work;
+        if (ended || mustExpire || purpose.kind() == LockPurpose.Kind.GUARD) {
+            return;
+        }
+        if (open == null) {
+            release();
+            return;
+        }
+        if (purpose.kind() != LockPurpose.Kind.TICK) {
+            open.end().endHere(exchange);
+            if (open.end().waitsForCommit()
+                    && !(open.end().waitsForThisThread() && WorkEndTransactions.commitsNext(exchange))) {
+                if (purpose.kind() == LockPurpose.Kind.LOCK) {
+                    ShapeWarnings.lockEndsBeforeCommit(open.route(), purpose.names());
+                }
                 release();
+                return;
             }
         }
+        end(held -> open.ended().thenCompose(over -> held.releaseAsync()));
     }
 
     /** Releases the lock in the background, unless it has ended. */
     void release() {
-        if (!ended) {
+        if (!ended && !mustExpire) {
             end(Lease::releaseAsync);
         }
     }
@@ -198,6 +244,15 @@ final class ExchangeLock {
         lease.abandon();
     }
 
+    /** Lets the lease expire, even if the exchange ends. */
+    void abandonForGood() {
+        if (!ended) {
+            mustExpire = true;
+            abandon();
+            onReleased.run();
+        }
+    }
+
     /** The exception for an exchange; empty if the lease is valid or released, or if the route ignores losses. */
     Optional<LeaseLostException> loss() {
         try {
@@ -211,9 +266,17 @@ final class ExchangeLock {
         }
     }
 
+    /** Whether the loss of the lease has kept a step from running, even if the route then caught that failure. */
+    boolean isCutShort() {
+        return lossReported;
+    }
+
     boolean isLost() {
-        return !ended
-                && (abandoned || lease.loss().filter(ExchangeLock::isUnwanted).isPresent());
+        return !ended && hasLostLease();
+    }
+
+    private boolean hasLostLease() {
+        return abandoned || lease.loss().filter(ExchangeLock::isUnwanted).isPresent();
     }
 
     private static boolean isUnwanted(Loss loss) {

@@ -8,6 +8,7 @@ import io.camelredlock.core.Lease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Ordered;
@@ -53,12 +54,16 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
         }
         String route = LockEntry.of(exchange).routeId();
         ExchangeLocks kept = keep(lock, exchange);
+        if (!lock.isManual() && lock.purpose().isOfLockStep() && WorkEndTransactions.isOpen()) {
+            lock.beginWork(exchange);
+        }
         lock.heldBy(kept::describe, kept::isOwnedBy, route.isEmpty() ? exchange.getFromRouteId() : route);
     }
 
     /** Re-enters a lock that the exchange holds or was passed. */
     static void enter(ExchangeLock lock, Exchange exchange) {
         lock.entries().enter(LockEntry.of(exchange));
+        lock.work().ifPresent(work -> work.beginAgain(exchange));
         keep(lock, exchange);
     }
 
@@ -208,9 +213,23 @@ final class ExchangeLocks extends SynchronizationAdapter implements Synchronizat
                 .forEach(ExchangeLock::release);
     }
 
+    /**
+     * Lets the leases of the exchange expire if it ends while its work may still be running. A forced stop wakes each
+     * thread that waits for a step on another thread, as a circuitBreaker does, and that thread then ends the exchange.
+     * Only the text of the exception tells this from the refusal of a full thread pool.
+     */
+    static void abandonIfStillWorking(Exchange exchange) {
+        RejectedExecutionException woken = exchange.getException(RejectedExecutionException.class);
+        if (woken != null
+                && String.valueOf(woken.getMessage()).startsWith("Interrupted while waiting for asynchronous")) {
+            ownedBy(exchange).stream().filter(lock -> !lock.isManual()).forEach(ExchangeLock::abandonForGood);
+        }
+    }
+
     /** Ended locks stay in the list, so that running copies can see that they are unprotected. */
     @Override
     public void onDone(Exchange exchange) {
+        abandonIfStillWorking(exchange);
         if (held.stream()
                 .anyMatch(lock -> !lock.isManual()
                         && !lock.isEnded()

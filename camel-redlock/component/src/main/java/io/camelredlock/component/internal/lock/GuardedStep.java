@@ -70,21 +70,27 @@ final class GuardedStep extends DelegateAsyncProcessor {
         return exchange.getProperty(ExchangePropertyKey.ON_COMPLETION) != null;
     }
 
-    /** Reports each loss once, and again if Camel redelivers the step that reported it. */
+    /** Reports each loss once, and again if Camel redelivers the step that reported it or a step around that one. */
     private Optional<LeaseLostException> loss(Exchange exchange) {
         ReportedLosses reported =
                 exchange.getProperty(REPORTED) instanceof ReportedLosses before ? before : ReportedLosses.NOTHING;
-        boolean again = reported.by() == this && exchange.getMessage().getHeader(Exchange.REDELIVERED) != null;
+        boolean again = reported.by() != null
+                && ((reported.by() == this && exchange.getMessage().getHeader(Exchange.REDELIVERED) != null)
+                        || redeliveries(exchange) > reported.redeliveries());
         for (ExchangeLock lock : ExchangeLocks.all(exchange)) {
             // The steps of onCompletion must run even if the route has lost a lock, unless they acquired it themselves.
             boolean counts = lock.isOfCompletion() || !isInCompletion(exchange);
             Optional<LeaseLostException> loss = counts ? lock.loss() : Optional.empty();
             if (loss.isPresent() && (again || !reported.held().contains(lock))) {
-                exchange.setProperty(REPORTED, reported.and(lock, this));
+                exchange.setProperty(REPORTED, reported.and(lock, this, redeliveries(exchange)));
                 return loss;
             }
         }
         return Optional.empty();
+    }
+
+    private static int redeliveries(Exchange exchange) {
+        return exchange.getMessage().getHeader(Exchange.REDELIVERY_COUNTER) instanceof Integer count ? count : 0;
     }
 
     /** Warns once that a copy has outlived the lock of its original. */
@@ -103,13 +109,13 @@ final class GuardedStep extends DelegateAsyncProcessor {
 
     /** The losses that an exchange has already failed with. */
     private record ReportedLosses(
-            List<ExchangeLock> held, @Nullable GuardedStep by) {
+            List<ExchangeLock> held, @Nullable GuardedStep by, int redeliveries) {
 
-        private static final ReportedLosses NOTHING = new ReportedLosses(List.of(), null);
+        private static final ReportedLosses NOTHING = new ReportedLosses(List.of(), null, 0);
 
-        ReportedLosses and(ExchangeLock lock, GuardedStep step) {
+        ReportedLosses and(ExchangeLock lock, GuardedStep step, int count) {
             return new ReportedLosses(
-                    Stream.concat(held.stream(), Stream.of(lock)).toList(), step);
+                    Stream.concat(held.stream(), Stream.of(lock)).toList(), step, count);
         }
     }
 }

@@ -57,6 +57,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
         if (existing.isEmpty()) {
             refuseWaitingForItself(call.resources(), exchange);
             LockRules.refuseScopeOfOneCall(settings, exchange);
+            locks.releaseKeptForCommit(call.resources(), exchange);
             return Optional.empty();
         }
         LockRules.refuseReentry(call, existing.get());
@@ -131,7 +132,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
             LockRules.refuseRelease(lock);
             LockRules.refusePart(call.resources(), lock);
         }
-        if (exchange.isTransacted() && !lock.isManual()) {
+        if (WorkEndTransactions.defersRelease(exchange) && !lock.isManual()) {
             return done(kept -> ResultHeaders.released(kept, call.resources(), "PUT_OFF")); // until after the commit
         }
         if (!lock.entries().leave(LockEntry.of(exchange))) {

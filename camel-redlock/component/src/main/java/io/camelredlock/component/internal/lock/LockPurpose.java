@@ -3,19 +3,18 @@ package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.core.Lease;
 import java.util.List;
-import org.apache.camel.Exchange;
-import org.apache.camel.support.ExchangeHelper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The purpose of an exchange's lease.
  *
  * @param names the names by which later steps find the lease
- * @param ending runs when the exchange completes, before the lease is released
+ * @param ending runs when the work of a tick has ended, before the lease is released
  */
 public record LockPurpose(Kind kind, List<String> names, Ending ending) {
 
     /** A lease of the idempotent repository. It has no name, so no step can re-enter or release it. */
-    static final LockPurpose GUARD = new LockPurpose(Kind.GUARD, List.of(), (exchange, cutShort) -> {});
+    static final LockPurpose GUARD = new LockPurpose(Kind.GUARD, List.of(), (outcome, failure, cutShort) -> {});
 
     /** The kinds differ in the steps that they allow. */
     public enum Kind {
@@ -25,12 +24,16 @@ public record LockPurpose(Kind kind, List<String> names, Ending ending) {
         GUARD
     }
 
-    /** Learns how the exchange ended. */
+    /** Learns how the work ended. */
     @FunctionalInterface
     public interface Ending {
 
         /** {@code cutShort} is true if the lease was lost and the work did not run to its end. */
-        void completed(Exchange exchange, boolean cutShort);
+        void ended(WorkEnd.Outcome outcome, @Nullable Throwable failure, boolean cutShort);
+    }
+
+    boolean isOfLockStep() {
+        return kind == Kind.LOCK || kind == Kind.PERMIT;
     }
 
     static LockPurpose lock(Lease lease) {
@@ -39,10 +42,5 @@ public record LockPurpose(Kind kind, List<String> names, Ending ending) {
 
     static LockPurpose permit(List<String> name) {
         return new LockPurpose(Kind.PERMIT, name, GUARD.ending());
-    }
-
-    /** Also true if an error handler has dealt with the failure, unless it let the route continue. */
-    public static boolean hasFailed(Exchange exchange) {
-        return exchange.isFailed() || exchange.isRollbackOnly() || ExchangeHelper.isFailureHandled(exchange);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Expression;
@@ -17,26 +18,34 @@ import org.apache.camel.support.processor.DelegateAsyncProcessor;
 /** Acquires a lock before a block of steps and releases it afterwards. Thread-safe. */
 public final class LockedBlock extends DelegateAsyncProcessor {
 
+    private final CamelContext context;
     private final ComponentLocks locks;
     private final RedlockPolicy policy;
     private final Expression resource;
 
-    public LockedBlock(ComponentLocks locks, RedlockPolicy policy, Expression resource, Processor steps) {
+    public LockedBlock(
+            CamelContext context, ComponentLocks locks, RedlockPolicy policy, Expression resource, Processor steps) {
         super(steps);
+        this.context = context;
         this.locks = locks;
         this.policy = policy;
         this.resource = resource;
     }
 
+    /** A split or multicast starts its steps before Camel starts the components, and the check needs an engine. */
     @Override
     protected void doStart() throws Exception {
-        LockRules.check(policy, locks.redlock());
+        if (locks.isStarted()) {
+            LockRules.check(policy, locks.redlock());
+        } else {
+            context.addStartupListener((started, late) -> LockRules.check(policy, locks.redlock()));
+        }
         super.doStart();
     }
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        boolean synchronous = exchange.isTransacted();
+        boolean synchronous = WorkEndTransactions.bindsThread(exchange);
         try {
             Executor threads = locks.resultThreads(synchronous);
             LockOperations operations = new LockOperations(locks, policy, threads);
@@ -77,11 +86,12 @@ public final class LockedBlock extends DelegateAsyncProcessor {
     }
 
     private void leave(ExchangeLock lock, Exchange exchange) {
+        ExchangeLocks.abandonIfStillWorking(exchange);
         Optional<LeaseLostException> lost = lock.loss();
         if (lost.isPresent() && exchange.getException() == null && !GuardedStep.isInHandler(exchange)) {
             exchange.setException(lost.get());
         }
-        if (exchange.isTransacted()) {
+        if (WorkEndTransactions.defersRelease(exchange)) {
             return; // the lock ends with the exchange, after the commit
         }
         if (!lock.isEnded() && lock.entries().leave(LockEntry.of(exchange))) {

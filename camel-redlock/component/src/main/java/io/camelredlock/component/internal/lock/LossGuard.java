@@ -41,9 +41,10 @@ public final class LossGuard implements InterceptStrategy {
     @Override
     public Processor wrapProcessorInInterceptors(
             CamelContext context, NamedNode definition, Processor target, @Nullable Processor nextTarget) {
-        return isForFailures(definition)
-                ? new StepErrors(target)
-                : new GuardedStep(new StepErrors(withWorkarounds(definition, target)), warned);
+        boolean isForFailures = isForFailures(definition);
+        Processor step = isForFailures ? target : withWorkarounds(definition, target);
+        Processor watched = new StepErrors(AggregationErrors.watch(context, target, step));
+        return isForFailures ? watched : new GuardedStep(watched, warned);
     }
 
     private static Processor withWorkarounds(NamedNode definition, Processor step) {

@@ -39,7 +39,7 @@ public final class RedlockProducer extends DefaultAsyncProducer {
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        boolean synchronous = endpoint.isSynchronous() || exchange.isTransacted();
+        boolean synchronous = endpoint.isSynchronous() || WorkEndTransactions.bindsThread(exchange);
         try {
             boolean isFixed = exchange.getMessage().getHeader(RedlockConstants.OVERRIDE_RESOURCE) == null;
             LockCall call = OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint);

@@ -2,8 +2,10 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.internal.monitor.SafeText;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -25,6 +27,7 @@ public final class ShapeWarnings extends LifecycleStrategySupport {
     private static final Logger LOG = LoggerFactory.getLogger(ShapeWarnings.class);
     private static final Set<Route> WARNED_OF_KAMELET = routes();
     private static final Set<Route> WARNED_OF_PERMITS = routes();
+    private static final Set<Route> WARNED_OF_COMMIT = routes();
 
     ShapeWarnings() {}
 
@@ -74,7 +77,7 @@ public final class ShapeWarnings extends LifecycleStrategySupport {
     }
 
     /** Compares package names, because the component may be absent. */
-    private static boolean isOf(Endpoint endpoint, String component) {
+    static boolean isOf(Endpoint endpoint, String component) {
         return Stream.<Class<?>>iterate(endpoint.getClass(), Objects::nonNull, Class::getSuperclass)
                 .anyMatch(type -> type.getPackageName().equals("org.apache.camel.component." + component));
     }
@@ -98,6 +101,18 @@ public final class ShapeWarnings extends LifecycleStrategySupport {
                             + " Acquire it in that route or behind direct:, or use RedlockPolicy if only the Kamelet"
                             + " needs it",
                     id);
+        }
+    }
+
+    static void lockEndsBeforeCommit(@Nullable Route route, List<String> names) {
+        if (route != null && WARNED_OF_COMMIT.add(route)) {
+            LOG.warn(
+                    "Route '{}' releases the lock {} before its transaction has ended, so the next holder may read old"
+                            + " data. The lock ends with its exchange, which here is a copy, as in a split or behind"
+                            + " seda:, or runs in the transaction of its caller. Acquire the lock in the exchange that"
+                            + " begins the transaction, or set shareUnitOfWork on the split, multicast or recipientList",
+                    route.getRouteId(),
+                    SafeText.line(names));
         }
     }
 

@@ -4,7 +4,10 @@ package io.camelredlock.component.internal.lock;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Processor;
+import org.apache.camel.Route;
+import org.apache.camel.support.ExchangeHelper;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Camel lets an Error unwind the thread and never completes the exchange, so its locks would stay held and its caller
  * would wait for ever. Camel even reports the step as successful first, in a finally block. This class therefore passes
- * that report on only after the step has returned. Exchanges that have met no lock keep Camel's behaviour.
+ * that report on only after the step has returned. Exchanges that have met no lock, key or RedlockLeadershipPolicy keep Camel's behaviour.
  */
-final class StepErrors extends DelegateAsyncProcessor {
+public final class StepErrors extends DelegateAsyncProcessor {
 
     private static final String WATCHED = "CamelRedlockFailsOnError";
 
@@ -28,6 +31,29 @@ final class StepErrors extends DelegateAsyncProcessor {
         exchange.setProperty(WATCHED, true);
     }
 
+    /** The same for an exchange that is still on the thread of its consumer. */
+    public static void watchFromStart(Exchange exchange) {
+        if (!isWatched(exchange)) {
+            exchange.setProperty(WATCHED, false);
+        }
+    }
+
+    /** The same for each exchange of a folder consumer, which may take the key of a file before it has an exchange. */
+    public static void watchFilesOf(Route route) {
+        route.getProperties().put(WATCHED, true);
+    }
+
+    private static boolean isWatchedFile(Exchange exchange) {
+        Route route = exchange.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE) == null
+                ? null
+                : ExchangeHelper.getRoute(exchange);
+        return route != null && route.getProperties().containsKey(WATCHED);
+    }
+
+    static boolean hasMetLock(Exchange exchange) {
+        return Boolean.TRUE.equals(exchange.getProperty(WATCHED));
+    }
+
     static boolean isWatched(Exchange exchange) {
         return exchange.getProperty(WATCHED) != null;
     }
@@ -35,7 +61,10 @@ final class StepErrors extends DelegateAsyncProcessor {
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
         if (!isWatched(exchange)) {
-            return super.process(exchange, callback);
+            if (!isWatchedFile(exchange)) {
+                return super.process(exchange, callback);
+            }
+            watchFromStart(exchange);
         }
         StepEnd end = new StepEnd(callback);
         boolean sync;

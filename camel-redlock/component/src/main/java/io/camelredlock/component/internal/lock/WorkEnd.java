@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * when the block has failed, or when its transaction has committed or rolled back. A retry can therefore begin the work
  * afresh, and the commit of {@code REQUIRES_NEW} stands whatever happens afterwards.
  *
- * <p>The listener runs once, on the thread that ends the last of these.
+ * <p>Keys and ticks are marked and released at that end. Locks and permits wait for it only if nothing but the commit
+ * is left, see {@code ExchangeLock.complete}. The listener runs once, on the thread that ends the last of these.
  */
 public final class WorkEnd {
 
@@ -41,6 +42,20 @@ public final class WorkEnd {
         void ended(Outcome outcome, @Nullable Throwable failure);
     }
 
+    /**
+     * An exchange that is about to wait for other work.
+     *
+     * @param transactionThread its thread, if that is in a transaction
+     * @param open the open work of the exchange and of its originals
+     */
+    public record Waiter(@Nullable Thread transactionThread, List<?> open) {
+
+        /** Call this on the thread of the exchange. */
+        public static Waiter of(Exchange exchange) {
+            return new Waiter(WorkEndTransactions.isOpen() ? Thread.currentThread() : null, openIn(exchange));
+        }
+    }
+
     /** The open work of an exchange and of its originals. Copies inherit this property. */
     private static final String OPEN = "CamelRedlockWork";
 
@@ -52,9 +67,15 @@ public final class WorkEnd {
 
     private Leg last = first;
     private boolean inBlock;
+    private boolean hadCaught;
     private @Nullable Thread transactionThread;
     private Outcome outcome = Outcome.DONE;
     private @Nullable Throwable failure;
+
+    /** A transaction has rolled back, but the exchange goes on and may retry. */
+    private boolean undone;
+
+    private volatile boolean completing;
     private volatile boolean ended;
 
     private WorkEnd(Listener listener, boolean confined) {
@@ -74,16 +95,30 @@ public final class WorkEnd {
     }
 
     private synchronized WorkEnd begin(Exchange exchange) {
+        hadCaught = hasCaught(exchange);
         List<Object> open = new ArrayList<>(openIn(exchange));
         open.removeIf(other -> other instanceof WorkEnd work && work.ended);
         open.add(this);
         exchange.setProperty(OPEN, open);
         exchange.getExchangeExtension().addOnCompletion(first);
         exchange.getExchangeExtension().addOnCompletion(follower);
+        watchTransaction();
+        return this;
+    }
+
+    private void watchTransaction() {
         if (WorkEndTransactions.watch(this::transactionEnded)) {
             transactionThread = Thread.currentThread();
         }
-        return this;
+    }
+
+    /** Reports that the exchange has come back to the step that began the work, so an earlier rollback no longer counts. */
+    synchronized void beginAgain(Exchange exchange) {
+        hadCaught = hasCaught(exchange);
+        if (undone && !ended) {
+            undone = false;
+            watchTransaction();
+        }
     }
 
     static boolean isOpenIn(Exchange exchange) {
@@ -94,26 +129,77 @@ public final class WorkEnd {
         return exchange.getProperty(OPEN) instanceof List<?> open ? open : List.of();
     }
 
-    /** Also true if an error handler has dealt with the failure, unless it let the route continue. */
-    public static boolean hasFailed(Exchange exchange) {
-        return outcomeOf(exchange) != Outcome.DONE;
+    /** Whether a doCatch has caught a failure that an error handler passed on. Camel leaves the handler's marks set. */
+    static boolean hasCaught(Exchange exchange) {
+        return Boolean.FALSE.equals(exchange.getExchangeExtension().getErrorHandlerHandled());
     }
 
-    private static Outcome outcomeOf(Exchange exchange) {
-        if (exchange.isFailed() || ExchangeHelper.isFailureHandled(exchange)) {
+    /** Whether Camel is completing the exchange as failed only because of a failure from before this work. */
+    public synchronized boolean isMistakenForFailed(Exchange exchange) {
+        return completing && ExchangeHelper.isFailureHandled(exchange) && !hasFailed(exchange);
+    }
+
+    private boolean hasFailed(Exchange exchange) {
+        return outcomeOf(exchange, hadCaught) != Outcome.DONE;
+    }
+
+    /**
+     * A failure counts even if an error handler has dealt with it, unless the handler let the route continue.
+     *
+     * @param hadCaught whether {@link #hasCaught} was true before the work began, as it is in a retry
+     */
+    static Outcome outcomeOf(Exchange exchange, boolean hadCaught) {
+        boolean isHandled = hadCaught
+                ? Boolean.TRUE.equals(exchange.getExchangeExtension().getErrorHandlerHandled())
+                : ExchangeHelper.isFailureHandled(exchange);
+        if (exchange.isFailed() || isHandled) {
             return Outcome.FAILED;
         }
         return exchange.isRollbackOnly() || exchange.isRollbackOnlyLast() ? Outcome.ROLLED_BACK : Outcome.DONE;
     }
 
-    /** Whether it is already certain that the work will not be done. */
+    /** Whether it is already certain that the work will not be done, and it has left its block. */
     public synchronized boolean hasFailed() {
-        return outcome != Outcome.DONE;
+        return !inBlock && (outcome != Outcome.DONE || (undone && confined));
     }
 
     /** Whether the work waits for a transaction of the calling thread, which therefore must not wait for the work. */
     public synchronized boolean waitsForThisThread() {
         return !ended && Thread.currentThread().equals(transactionThread);
+    }
+
+    synchronized boolean waitsForCommit() {
+        return !ended && transactionThread != null;
+    }
+
+    /** Whether the work cannot end before the waiter has: it waits for its transaction, or for its steps after {@code seda:}. */
+    public synchronized boolean waitsFor(Waiter waiter) {
+        return !ended && (isInTransactionOf(waiter) || isHandedOnBy(waiter));
+    }
+
+    /** Ends a deadlock with the waiter. A later failure of the waiter no longer undoes the work. */
+    public void stopWaitingFor(Waiter waiter) {
+        change(() -> {
+            if (isInTransactionOf(waiter)) {
+                transactionThread = null;
+            }
+            if (isHandedOnBy(waiter)) {
+                running.remove(first);
+            }
+        });
+    }
+
+    private boolean isInTransactionOf(Waiter waiter) {
+        return transactionThread != null && transactionThread.equals(waiter.transactionThread());
+    }
+
+    private boolean isHandedOnBy(Waiter waiter) {
+        return !first.equals(last) && running.contains(first) && waiter.open().contains(this);
+    }
+
+    /** Whether a step of the work has thrown. */
+    public synchronized boolean hasThrown() {
+        return outcome == Outcome.FAILED;
     }
 
     /** Ends the work with the present state of the exchange. Only its transaction can still delay or undo it. */
@@ -125,15 +211,23 @@ public final class WorkEnd {
         });
     }
 
-    /** Reports that the exchange has left the block of {@link #ofBlock}. */
-    public void leaveBlock(Exchange exchange) {
+    /**
+     * Reports that the exchange has left the block of {@link #ofBlock}.
+     *
+     * @param failureIsFinal whether no member may repeat work that has thrown. It then lasts to the end of its exchange,
+     *     which may still retry
+     */
+    void leaveBlock(Exchange exchange, boolean failureIsFinal) {
         change(() -> {
             inBlock = false;
             if (hasFailed(exchange)) {
                 transactionThread = null;
+                record(exchange);
+            }
+            boolean endsNow = (undone || hasFailed(exchange)) && !(failureIsFinal && outcome == Outcome.FAILED);
+            // In onCompletion, Camel is already running the completions, and ignores new ones.
+            if (endsNow || exchange.getProperty(ExchangePropertyKey.ON_COMPLETION) != null) {
                 end(first, exchange);
-            } else if (exchange.getProperty(ExchangePropertyKey.ON_COMPLETION) != null) {
-                end(first, exchange); // Camel is already running the completions, and ignores new ones
             }
         });
     }
@@ -144,15 +238,32 @@ public final class WorkEnd {
                 return;
             }
             transactionThread = null;
-            // An exchange that goes on after a rollback may retry, so its own end decides.
-            boolean goesOn = !confined && running.contains(first);
-            if (result == WorkEndTransactions.Result.ROLLED_BACK && !goesOn && outcome == Outcome.DONE) {
-                outcome = Outcome.ROLLED_BACK;
-            }
+            undone |= result == WorkEndTransactions.Result.ROLLED_BACK;
             if (confined && result != WorkEndTransactions.Result.PASSED) {
                 running.remove(first);
             }
         });
+    }
+
+    /**
+     * Reports that markRollbackOnlyLast has rolled back the outermost transaction of the exchange. Camel clears that
+     * mark, so work that began before the transaction would look done.
+     */
+    static void afterSilentRollback(Exchange exchange) {
+        for (Object open : openIn(exchange)) {
+            if (open instanceof WorkEnd work) {
+                work.change(() -> work.undoIfRunningIn(exchange));
+            }
+        }
+    }
+
+    private void undoIfRunningIn(Exchange exchange) {
+        if (running.stream().anyMatch(exchange.getExchangeExtension()::containsOnCompletion)) {
+            undone = true;
+            if (confined && !inBlock) {
+                running.remove(first);
+            }
+        }
     }
 
     /** Settles the hand-overs that a step has just made. A full seda queue takes the completions, and then throws. */
@@ -173,7 +284,7 @@ public final class WorkEnd {
             running.remove(last);
             last = from;
             exchange.getExchangeExtension().addOnCompletion(follower);
-        } else if (!ExchangeHelper.isFailureHandled(exchange)) {
+        } else if (outcomeOf(exchange, hadCaught) != Outcome.FAILED) {
             last.sender = null;
         }
     }
@@ -189,7 +300,7 @@ public final class WorkEnd {
 
     private void record(Exchange exchange) {
         if (outcome == Outcome.DONE && hasFailed(exchange)) {
-            outcome = outcomeOf(exchange);
+            outcome = outcomeOf(exchange, hadCaught);
             failure = exchange.getException() != null
                     ? exchange.getException()
                     : exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class);
@@ -209,7 +320,7 @@ public final class WorkEnd {
                 return;
             }
             ended = true;
-            result = outcome;
+            result = outcome == Outcome.DONE && undone ? Outcome.ROLLED_BACK : outcome;
             cause = failure;
         }
         listener.ended(result, cause);
@@ -253,6 +364,16 @@ public final class WorkEnd {
 
     /** Moves with the completions of the exchange, and adds a leg for each exchange that takes them over. */
     private final class Follower extends SynchronizationAdapter {
+
+        @Override
+        public void onDone(Exchange exchange) {
+            completing = true;
+        }
+
+        @Override
+        public int getOrder() {
+            return Ordered.HIGHEST;
+        }
 
         @Override
         public void beforeHandover(Exchange target) {

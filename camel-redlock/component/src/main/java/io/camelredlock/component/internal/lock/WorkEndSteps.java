@@ -9,6 +9,7 @@ import org.apache.camel.NamedNode;
 import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
 import org.apache.camel.model.TransactedDefinition;
+import org.apache.camel.processor.RollbackProcessor;
 import org.apache.camel.processor.SendDynamicProcessor;
 import org.apache.camel.processor.SendProcessor;
 import org.apache.camel.processor.errorhandler.ErrorHandlerSupport;
@@ -44,6 +45,13 @@ public final class WorkEndSteps implements InterceptStrategy, Ordered {
     public Processor wrapProcessorInInterceptors(
             CamelContext context, NamedNode definition, Processor step, @Nullable Processor nextTarget) {
         Processor plain = nextTarget != null ? nextTarget : step;
+        Processor wrapped = wrap(definition, plain, step);
+        boolean mayMarkRollback =
+                plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;
+        return mayMarkRollback ? new WorkEndTransactions.InnerStep(wrapped) : wrapped;
+    }
+
+    private static Processor wrap(NamedNode definition, Processor plain, Processor step) {
         if (plain instanceof ErrorHandlerSupport handler && handler.supportTransacted()) {
             return new WorkEndTransactions.TransactedStep(step, requiresNew(definition, plain));
         }
@@ -97,6 +105,11 @@ public final class WorkEndSteps implements InterceptStrategy, Ordered {
             return consumer.isRemoveOnFailure();
         }
 
+        /** Whether both passes go through the same step. */
+        public boolean repeats(Block earlier) {
+            return consumer.equals(earlier.consumer);
+        }
+
         /** Begins work that is confined to the steps of the idempotentConsumer. */
         public WorkEnd begin(Exchange exchange, WorkEnd.Listener listener) {
             WorkEnd begun = WorkEnd.ofBlock(exchange, listener);
@@ -107,7 +120,8 @@ public final class WorkEndSteps implements InterceptStrategy, Ordered {
         private void leave(Exchange exchange) {
             WorkEnd begun = work;
             if (begun != null) {
-                begun.leaveBlock(exchange);
+                ExchangeLocks.abandonIfStillWorking(exchange);
+                begun.leaveBlock(exchange, !isRemoveOnFailure());
             }
         }
     }

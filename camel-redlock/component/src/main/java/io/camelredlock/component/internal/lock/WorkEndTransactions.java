@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Processor;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,36 @@ public final class WorkEndTransactions {
         return reported || scope != null;
     }
 
+    /** Whether {@link #watch} would find a transaction. */
+    static boolean isOpen() {
+        return open(INNERMOST.get()) != null || (HAS_SPRING && Spring.isActive());
+    }
+
+    /** Whether a step must not continue on another thread, because the later steps would leave the transaction. */
+    static boolean bindsThread(Exchange exchange) {
+        return exchange.isTransacted() || isOnThreadOfJmsConsumer(exchange);
+    }
+
+    /** Whether a lock must outlast its block or its release step, because the work under it has yet to commit. */
+    static boolean defersRelease(Exchange exchange) {
+        return exchange.isTransacted() || (isOnThreadOfJmsConsumer(exchange) && Spring.isActive());
+    }
+
+    /** Whether nothing but the commit follows this exchange. A JMS consumer has one transaction for each message. */
+    static boolean commitsNext(Exchange exchange) {
+        Object original = exchange.getProperty(ExchangePropertyKey.CORRELATION_ID);
+        return isOnThreadOfJmsConsumer(exchange)
+                && (original == null
+                        || original.equals(exchange.getExchangeId())
+                        || exchange.getProperty(ExchangePropertyKey.ON_COMPLETION) != null);
+    }
+
+    /** Camel does not mark the exchanges of a transacted JMS consumer as transacted. Spring binds its session to the thread. */
+    static boolean isOnThreadOfJmsConsumer(Exchange exchange) {
+        Endpoint from = exchange.getFromEndpoint();
+        return HAS_SPRING && Spring.hasResources() && from != null && ShapeWarnings.isOf(from, "jms");
+    }
+
     /** Whether the transactions of a consumer with this transaction manager are seen, although no step begins them. */
     public static boolean areReportedBy(@Nullable Object manager) {
         return HAS_SPRING && Spring.reports(manager);
@@ -74,9 +106,17 @@ public final class WorkEndTransactions {
     /** The JVM loads this class only if the application has spring-tx. */
     private static final class Spring {
 
-        static boolean watch(Consumer<Result> watcher) {
-            boolean active = TransactionSynchronizationManager.isSynchronizationActive()
+        static boolean isActive() {
+            return TransactionSynchronizationManager.isSynchronizationActive()
                     && TransactionSynchronizationManager.isActualTransactionActive();
+        }
+
+        static boolean hasResources() {
+            return !TransactionSynchronizationManager.getResourceMap().isEmpty();
+        }
+
+        static boolean watch(Consumer<Result> watcher) {
+            boolean active = isActive();
             if (active) {
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
@@ -116,12 +156,16 @@ public final class WorkEndTransactions {
 
         @Override
         public boolean process(Exchange exchange, AsyncCallback callback) {
-            Scope scope = new Scope(open(INNERMOST.get()), requiresNew);
+            Scope scope = new Scope(open(INNERMOST.get()), requiresNew, exchange);
             INNERMOST.set(scope);
+            boolean hadCaught = WorkEnd.hasCaught(exchange);
             boolean returned = false;
             try {
                 boolean sync = super.process(exchange, done -> {
-                    scope.end(WorkEnd.hasFailed(exchange));
+                    if (scope.marked && scope.outer == null) {
+                        WorkEnd.afterSilentRollback(exchange);
+                    }
+                    scope.end(scope.marked || WorkEnd.outcomeOf(exchange, hadCaught) != WorkEnd.Outcome.DONE);
                     callback.done(done);
                 });
                 returned = true;
@@ -134,15 +178,40 @@ public final class WorkEndTransactions {
         }
     }
 
+    /**
+     * Wraps a step that may be the last one in a transaction. Camel clears the mark of markRollbackOnlyLast before the
+     * transacted step ends, which would then look like a commit. Thread-safe.
+     */
+    static final class InnerStep extends DelegateAsyncProcessor {
+
+        InnerStep(Processor step) {
+            super(step);
+        }
+
+        @Override
+        public boolean process(Exchange exchange, AsyncCallback callback) {
+            Scope scope = open(INNERMOST.get());
+            return super.process(exchange, done -> {
+                if (scope != null && exchange.isRollbackOnlyLast() && exchange.equals(scope.exchange)) {
+                    scope.marked = true;
+                }
+                callback.done(done);
+            });
+        }
+    }
+
     /** One pass through a transacted step. */
     private static final class Scope {
 
         private final @Nullable Scope outer;
         private final boolean requiresNew;
         private final List<Consumer<Result>> watchers = new ArrayList<>();
+        private final Exchange exchange;
+        private volatile boolean marked;
         private volatile boolean ended;
 
-        Scope(@Nullable Scope outer, boolean requiresNew) {
+        Scope(@Nullable Scope outer, boolean requiresNew, Exchange exchange) {
+            this.exchange = exchange;
             this.outer = outer;
             this.requiresNew = requiresNew;
         }

@@ -37,6 +37,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileKey.class);
 
+    private final Exchange owner;
     private final Listing listing;
     private final @Nullable Lease path;
     private final Repository repository;
@@ -79,6 +80,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             @Nullable Lease path,
             Repository repository) {
         super(key, claim, owner);
+        this.owner = owner;
         this.listing = listing;
         this.path = path;
         this.repository = repository;
@@ -190,7 +192,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     /** Whether the route rolled the work back without an exception, or the loss of the lease has cut it short. */
     private boolean isUnfinished(Exchange exchange) {
         boolean failed = exchange.isFailed() || ExchangeHelper.isFailureHandled(exchange);
-        return failed ? !isHeld() : exchange.isRollbackOnly();
+        return failed ? !isHeld() : exchange.isRollbackOnly() || isCutShort();
     }
 
     @Override
@@ -221,6 +223,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
 
     @Override
     boolean mark() {
+        takeProcessed(owner); // the exchange of a pollEnrich or a ConsumerTemplate enters no route
         Once.Claim later = processed;
         try {
             return later == null ? super.mark() : later.finish();

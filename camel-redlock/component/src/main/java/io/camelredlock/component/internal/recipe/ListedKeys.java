@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.recipe;
 
+import io.camelredlock.component.internal.lock.StepErrors;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -34,8 +35,12 @@ public final class ListedKeys extends ExpressionAdapter {
         this.key = key;
     }
 
-    /** Wraps the idempotentKey of the route's consumer if that needs it. */
+    /** Makes sure that Camel ends each key which the route's consumer takes for a listed file. */
     public static void keepFor(Route route, IdempotentRepository repository) {
+        FolderOptions.of(route.getEndpoint())
+                .filter(folder ->
+                        folder.is("idempotentRepository", repository) || folder.is("inProgressRepository", repository))
+                .ifPresent(folder -> StepErrors.watchFilesOf(route));
         FolderOptions.of(route.getEndpoint())
                 .filter(folder -> folder.is("idempotentRepository", repository) && folder.isIdempotent())
                 .ifPresent(folder -> wrap(folder, route));

@@ -19,6 +19,7 @@ final class MessageKey extends TakenKey {
     private static final String SEEN = "CamelRedlockOnceKeys";
 
     private volatile @Nullable WorkEnd work;
+    private volatile WorkEndSteps.@Nullable Block steps;
     private volatile boolean unwritten;
 
     MessageKey(String key, Once.Claim claim, Exchange owner) {
@@ -28,7 +29,29 @@ final class MessageKey extends TakenKey {
     /** Begins the work of an idempotentConsumer. */
     void begin(Exchange owner, WorkEndSteps.Block block, Endings endings) {
         showTo(owner);
-        work = block.begin(owner, atEnd(block.isRemoveOnFailure(), endings));
+        steps = block;
+        WorkEnd.Listener atEnd = atEnd(block.isRemoveOnFailure(), endings);
+        work = block.begin(owner, (outcome, failure) -> {
+            if (block.equals(steps)) { // otherwise a retry has taken the key over
+                atEnd.ended(outcome, failure);
+            }
+        });
+    }
+
+    /** With {@code removeOnFailure=false}, Camel would skip a retry as a duplicate and hide the failure. */
+    @Override
+    boolean retry(Exchange exchange, WorkEndSteps.Block block, Endings endings) {
+        WorkEnd failed = work;
+        WorkEndSteps.Block earlier = steps;
+        if (failed == null
+                || earlier == null
+                || !wasTakenBy(exchange)
+                || !block.repeats(earlier)
+                || !failed.hasThrown()) {
+            return false;
+        }
+        begin(exchange, block, endings);
+        return true;
     }
 
     /** Begins the work for other callers, which lasts until they confirm the key or the exchange ends. */
@@ -40,7 +63,7 @@ final class MessageKey extends TakenKey {
     private WorkEnd.Listener atEnd(boolean removeOnFailure, Endings endings) {
         return (outcome, failure) -> {
             // Work that the loss of its lease has cut short must run again, whatever removeOnFailure says.
-            if (outcome == WorkEnd.Outcome.DONE
+            if ((outcome == WorkEnd.Outcome.DONE && !isCutShort())
                     || (outcome == WorkEnd.Outcome.FAILED && !removeOnFailure && isHeld())) {
                 unwritten = !endings.finish(this);
             } else {
@@ -52,7 +75,7 @@ final class MessageKey extends TakenKey {
 
     private void showTo(Exchange owner) {
         List<Object> seen = new ArrayList<>(seenBy(owner));
-        seen.removeIf(other -> other instanceof TakenKey taken && !taken.isHeld());
+        seen.removeIf(other -> other instanceof TakenKey taken && (!taken.isHeld() || equals(taken)));
         seen.add(this);
         owner.setProperty(SEEN, seen);
     }
@@ -75,7 +98,17 @@ final class MessageKey extends TakenKey {
     @Override
     boolean hasFailed() {
         WorkEnd begun = work;
-        return begun != null && begun.hasFailed();
+        WorkEndSteps.Block block = steps;
+        boolean staysTaken = begun != null && block != null && !block.isRemoveOnFailure() && begun.hasThrown();
+        return begun != null && begun.hasFailed() && !staysTaken;
+    }
+
+    /** Camel removes the key of a successful retry if a doCatch has caught the failure of the first attempt. */
+    @Override
+    boolean remove(@Nullable Exchange caller, Endings endings) {
+        WorkEnd begun = work;
+        boolean isMistaken = begun != null && caller != null && begun.isMistakenForFailed(caller);
+        return !isMistaken && super.remove(caller, endings);
     }
 
     /** Only the exchange that took the key can end its work early, as it does with {@code completionEager}. */

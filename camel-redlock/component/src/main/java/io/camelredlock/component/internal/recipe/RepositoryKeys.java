@@ -72,9 +72,9 @@ public final class RepositoryKeys {
         if (isFromPoll(exchange)) {
             return tryAdd(exchange, key);
         }
-        if (find(key, own -> own.isHeld() && !own.hasFailed() && own.waitsFor(exchange))
-                .isPresent()) {
-            return false;
+        Optional<TakenKey> kept = find(key, own -> own.isHeld() && !own.hasFailed() && own.waitsFor(exchange));
+        if (kept.isPresent()) {
+            return block.isPresent() && kept.get().retry(exchange, block.get(), endings);
         }
         Optional<Once.Claim> claim = await(key, exchange);
         if (claim.isEmpty()) {
@@ -166,7 +166,7 @@ public final class RepositoryKeys {
         lease.addListener((lost, loss) -> timers.schedule(Duration.ofMillis(settings.retention()), () -> drop(own)));
         if (owner != null) {
             owner.getExchangeExtension().addOnCompletion(own);
-            locks.guard(owner, lease);
+            own.guardedBy(locks.guard(owner, lease));
         }
     }
 
@@ -177,7 +177,9 @@ public final class RepositoryKeys {
     }
 
     public boolean remove(@Nullable Exchange caller, String key) {
-        return find(key, own -> own.isOwnedBy(caller)).map(endings::release).orElse(false);
+        return find(key, own -> own.isOwnedBy(caller))
+                .map(own -> own.remove(caller, endings))
+                .orElse(false);
     }
 
     private final class KeyEndings implements TakenKey.Endings {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.recipe;
 
+import io.camelredlock.component.internal.lock.WorkEndSteps;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.recipes.Once;
+import java.util.function.BooleanSupplier;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ class TakenKey extends SynchronizationAdapter {
     private final String key;
     private final Once.Claim claim;
     private final @Nullable String exchangeId;
+    private volatile BooleanSupplier cutShort = () -> false;
 
     TakenKey(String key, Once.Claim claim, @Nullable Exchange owner) {
         this.key = key;
@@ -44,6 +47,15 @@ class TakenKey extends SynchronizationAdapter {
 
     final boolean isHeld() {
         return claim.lease().isValid();
+    }
+
+    final void guardedBy(BooleanSupplier hasStoppedAStep) {
+        cutShort = hasStoppedAStep;
+    }
+
+    /** Whether the loss of the lease has kept a step from running, even if the route then caught that failure. */
+    final boolean isCutShort() {
+        return cutShort.getAsBoolean();
     }
 
     /** Whether the caller may confirm or remove the key. Null stands for a caller without an exchange. */
@@ -68,9 +80,19 @@ class TakenKey extends SynchronizationAdapter {
         return false;
     }
 
-    /** Whether the key is about to end, because its work has failed. */
+    /** Whether the key is about to be freed, because its work has failed. */
     boolean hasFailed() {
         return false;
+    }
+
+    /** Begins the work again if the exchange is retrying the block in which it failed, and returns whether it is. */
+    boolean retry(Exchange exchange, WorkEndSteps.Block block, Endings endings) {
+        return false;
+    }
+
+    /** Answers the owner's call of {@code remove}. */
+    boolean remove(@Nullable Exchange caller, Endings endings) {
+        return endings.release(this);
     }
 
     /** Answers the owner's call of {@code confirm}. */

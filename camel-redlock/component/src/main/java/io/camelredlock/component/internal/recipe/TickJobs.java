@@ -37,6 +37,7 @@ public final class TickJobs {
     private final Map<String, Job> watched = new HashMap<>();
     private final Map<String, Job> unwatched = new LinkedHashMap<>();
     private final Set<TickStep> steps = new LinkedHashSet<>();
+    private final RunningTicks running = new RunningTicks();
     private boolean isScanDue;
 
     /** {@code source} is the scheduler that a repeat enters. */
@@ -54,6 +55,10 @@ public final class TickJobs {
 
     public TickJobs(ComponentLocks locks) {
         this.locks = locks;
+    }
+
+    RunningTicks running() {
+        return running;
     }
 
     synchronized void add(TickStep step, CamelContext context) {

@@ -17,11 +17,13 @@ import io.camelredlock.component.internal.lock.ResultHeaders;
 import io.camelredlock.component.internal.lock.StepResult;
 import io.camelredlock.component.internal.lock.WorkEnd;
 import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.core.recipes.JobStatus;
 import io.camelredlock.core.recipes.ScheduledJob;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,9 +35,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
-import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Route;
 import org.apache.camel.StatefulService;
+import org.apache.camel.spi.ShutdownStrategy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,7 @@ public final class TickStep implements EndpointStep {
 
     private static final Logger LOG = LoggerFactory.getLogger(TickStep.class);
     private static final Duration STOP_CHECK = Duration.ofMillis(500);
+    private static final Duration SUSPECT_DEADLOCK = Duration.ofSeconds(10);
 
     private final LockSettings settings;
     private final @Nullable Long period;
@@ -122,8 +125,8 @@ public final class TickStep implements EndpointStep {
         TickSource source = isScheduled ? job.source() : TickSource.of(from).orElse(null);
         long time = job.times().of(exchange, resource, period, source);
         countIfSlotIsShared(exchange, resource, source, time);
-        CompletableFuture<Optional<JobRun>> turn = job.recipe()
-                .begin(Instant.ofEpochMilli(time), call.request(job.engine().redlock(), settings), isScheduled);
+        CompletableFuture<Optional<JobRun>> turn =
+                askForTurn(job, Instant.ofEpochMilli(time), call, exchange, isScheduled);
         BooleanSupplier stopping = stopping(exchange, from);
         QuartzThreads.release(exchange);
         atStop(job.engine(), stopping, turn::isDone, () -> turn.complete(Optional.empty()));
@@ -143,6 +146,27 @@ public final class TickStep implements EndpointStep {
                     turn.thenAccept(late -> late.ifPresent(
                             run -> run.cutOff("its thread was interrupted").thenRun(run.lease()::releaseAsync)));
                 });
+    }
+
+    private CompletableFuture<Optional<JobRun>> askForTurn(
+            TickJobs.Job job, Instant tick, LockCall call, Exchange exchange, boolean isScheduled) {
+        String resource = call.resources().get(0);
+        WorkEnd.Waiter waiter = WorkEnd.Waiter.of(exchange);
+        if (jobs.running().hasRun(waiter, resource, tick)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        CamelEngine engine = job.engine();
+        LeaseRequest request = call.request(engine.redlock(), settings);
+        CompletableFuture<Optional<JobRun>> turn = job.recipe().begin(tick, request, isScheduled);
+        if (waiter.transactionThread() != null || !waiter.open().isEmpty()) {
+            engine.schedule(
+                    Collections.min(List.of(SUSPECT_DEADLOCK, request.timeout().dividedBy(2))), () -> {
+                        if (!turn.isDone()) {
+                            engine.routes().execute(() -> jobs.running().endKeptBy(waiter, resource));
+                        }
+                    });
+        }
+        return turn;
     }
 
     /** At most one of two firings in a slot runs, so the second always means a lost one. */
@@ -179,14 +203,21 @@ public final class TickStep implements EndpointStep {
                 stopping,
                 () -> !running.contains(run) || !run.lease().isValid(),
                 run::announceStop);
-        LockPurpose.Ending ending = (done, cutShort) -> {
-            complete(run, done, cutShort, stopping.getAsBoolean())
-                    .toCompletableFuture()
-                    .join();
+        String resource = job.recipe().status().name();
+        ShutdownStrategy shutdown = exchange.getContext().getShutdownStrategy();
+        LockPurpose.Ending ending = (outcome, failure, cutShort) -> {
+            // A forced stop ends loops and splits early, and not each of them leaves an exception behind.
+            boolean isStopped =
+                    stopping.getAsBoolean() && (outcome != WorkEnd.Outcome.DONE || shutdown.isForceShutdown());
+            CompletionStage<Void> written = isStopped
+                    ? run.cutOff("Camel stopped its route before the work had ended")
+                    : complete(run, outcome, failure, cutShort);
+            written.toCompletableFuture().join();
             running.remove(run);
+            jobs.running().remove(resource, run);
         };
-        List<String> names = List.of(job.recipe().status().name());
-        locks.hold(exchange, run.lease(), new LockPurpose(LockPurpose.Kind.TICK, names, ending), settings);
+        LockPurpose purpose = new LockPurpose(LockPurpose.Kind.TICK, List.of(resource), ending);
+        jobs.running().add(resource, run, locks.holdTick(exchange, run.lease(), purpose, settings));
     }
 
     private void end(Exchange exchange, JobStatus job, @Nullable Throwable failure) throws Exception {
@@ -201,23 +232,14 @@ public final class TickStep implements EndpointStep {
         }
     }
 
-    /** A forced stop ends loops and splits early, and not each of them leaves an exception behind. */
-    private static CompletionStage<Void> complete(JobRun run, Exchange exchange, boolean cutShort, boolean isStopping) {
-        boolean hasFailed = WorkEnd.hasFailed(exchange);
-        if (isStopping
-                && (hasFailed || exchange.getContext().getShutdownStrategy().isForceShutdown())) {
-            return run.cutOff("Camel stopped its route before the work had ended");
-        }
+    private static CompletionStage<Void> complete(
+            JobRun run, WorkEnd.Outcome outcome, @Nullable Throwable failure, boolean cutShort) {
         if (cutShort) {
             return run.cutOff("this member lost the lock");
         }
-        if (!hasFailed) {
-            return run.succeed();
-        }
-        Throwable failure = exchange.getException() != null
-                ? exchange.getException()
-                : exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class);
-        return run.fail(failure == null ? "the route rolled it back" : failure.toString());
+        return outcome == WorkEnd.Outcome.DONE
+                ? run.succeed()
+                : run.fail(failure == null ? "the route rolled it back" : failure.toString());
     }
 
     /**
