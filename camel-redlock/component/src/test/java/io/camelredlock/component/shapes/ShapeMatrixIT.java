@@ -1,130 +1,150 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.shapes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.camelredlock.component.RedlockComponent;
-import io.camelredlock.component.fixture.LockContext;
-import io.camelredlock.core.Redlock;
-import io.camelredlock.testkit.RedisNodes;
-import java.time.Duration;
-import java.time.Instant;
+import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.component.shapes.ShapeCase.Ending;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Date;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.apache.camel.CamelContext;
-import org.apache.camel.Exchange;
-import org.apache.camel.ProducerTemplate;
-import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.spring.spi.SpringTransactionPolicy;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** Runs features, shapes and endings against each other on two members. {@code -Dshapes.only=REGEX} selects cases. */
+/**
+ * Runs features, shapes and endings against each other on two members. By default it runs a seeded part that covers all
+ * pairs. {@code -Dredlock.long=true} runs all cases, and {@code -Dshapes.only=REGEX} those that match, with their log.
+ */
+@Isolated("reads the log, and keeps hundreds of threads busy")
 @Tag("shapes")
 @Tag("slow")
 @Tag("camel-contract")
 class ShapeMatrixIT {
 
-    private static final int SAMPLE = 150;
+    @RegisterExtension
+    static final JmsBroker BROKER = new JmsBroker();
 
-    private final RedisNodes nodes = RedisNodes.start(1);
-    private final ExecutorService players = Executors.newFixedThreadPool(32);
-    private final List<CamelContext> members = new ArrayList<>();
-    private final List<ProducerTemplate> senders = new ArrayList<>();
-    private final List<Redlock> engines = new ArrayList<>();
-    private final Map<String, Ledger> ledgers = new ConcurrentHashMap<>();
-    private final Date tick = Date.from(Instant.now());
+    private static final String ONLY = System.getProperty("shapes.only");
+    private static final int CASES_PER_ROUND = 60;
 
-    @TestFactory
-    List<DynamicTest> everyCaseKeepsThePromises() throws Exception {
-        List<ShapeCase> cases = selected();
-        assertThat(cases).isNotEmpty();
-        startMember(cases);
-        startMember(cases);
-        return cases.stream().map(this::play).toList();
-    }
+    /** A round mostly waits for leases to expire. */
+    private final ExecutorService rounds = Executors.newFixedThreadPool(3);
 
-    private static List<ShapeCase> selected() {
-        List<ShapeCase> cases = ShapeCase.all();
-        String only = System.getProperty("shapes.only");
-        if (only != null) {
-            return cases.stream().filter(one -> one.name().matches(only)).toList();
-        }
-        Collections.shuffle(cases, new Random(Long.getLong("shapes.seed", 1)));
-        return Boolean.getBoolean("redlock.long") ? cases : cases.subList(0, SAMPLE);
-    }
+    private final PrintStream usual = System.err;
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
 
-    private DynamicTest play(ShapeCase played) {
-        Ledger ledger = new Ledger(played, engines);
-        ledgers.put(played.name(), ledger);
-        CompletableFuture<List<String>> verdict = CompletableFuture.supplyAsync(
-                        () -> ledger.judge(member -> deliver(played, member)), players)
-                .exceptionally(broken -> List.of(String.valueOf(broken.getMessage())));
-        return dynamicTest(played.name(), () -> {
-            List<String> faults = verdict.get();
-            assumeTrue(faults.isEmpty() || !played.isOpen(), () -> played.name() + " is still open: " + faults);
-            assertThat(faults).as(played.name()).isEmpty();
+    /** Thousands of cases fail on purpose, and their stack traces would fill hundreds of megabytes. */
+    @BeforeEach
+    void filterLog() {
+        System.setErr(new PrintStream(ONLY == null ? OutputStream.nullOutputStream() : usual, true, UTF_8) {
+            @Override
+            public void println(String line) {
+                if (line.contains("before its transaction has ended")) {
+                    warnings.add(line);
+                }
+                super.println(line);
+            }
         });
-    }
-
-    private void deliver(ShapeCase played, int member) {
-        senders.get(member).send("direct:" + played.routes(), exchange -> {
-            exchange.getMessage().setBody("order");
-            exchange.getMessage().setHeader(Ledger.NAME, played.name());
-            exchange.getMessage().setHeader("scheduledFireTime", tick);
-        });
-    }
-
-    private void startMember(List<ShapeCase> cases) throws Exception {
-        RedlockComponent component = LockContext.componentOfAJvm(nodes.addresses(), Duration.ofSeconds(10));
-        CamelContext member = component.getCamelContext();
-        members.add(member);
-        member.getShutdownStrategy().setTimeout(5);
-        member.getRegistry()
-                .bind(
-                        "transactions",
-                        new SpringTransactionPolicy(
-                                new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"))));
-        RouteBuilder.addRoutes(member, r -> {
-            r.from("direct:dead").stop();
-            r.from("seda:dead").stop();
-            r.from("direct:work")
-                    .errorHandler(r.noErrorHandler())
-                    .process(exchange -> ledgerOf(exchange).work(exchange))
-                    .process(exchange -> ledgerOf(exchange).effect());
-            Set<String> added = new HashSet<>();
-            cases.stream().filter(one -> added.add(one.routes())).forEach(one -> one.addRoutes(r));
-        });
-        member.start();
-        LockContext.awaitAllNodes(component.redlock());
-        engines.add(component.redlock());
-        senders.add(member.createProducerTemplate());
-    }
-
-    private Ledger ledgerOf(Exchange exchange) {
-        return ledgers.get(exchange.getMessage().getHeader(Ledger.NAME, String.class));
     }
 
     @AfterEach
     void stop() {
-        players.shutdownNow();
-        members.forEach(CamelContext::stop);
-        nodes.close();
+        rounds.shutdownNow();
+        System.setErr(usual);
+    }
+
+    @TestFactory
+    List<DynamicTest> everyCaseKeepsThePromises() {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (List<ShapeCase> cases : inRounds(selected())) {
+            Future<Map<ShapeCase, List<String>>> verdicts = rounds.submit(() -> play(cases));
+            for (ShapeCase played : cases) {
+                tests.add(dynamicTest(
+                        played.name(),
+                        () -> assertThat(verdicts.get().get(played))
+                                .as(played.name())
+                                .isEmpty()));
+            }
+        }
+        assertThat(tests).isNotEmpty();
+        return tests;
+    }
+
+    private Map<ShapeCase, List<String>> play(List<ShapeCase> cases) throws Exception {
+        try (Round round = new Round(cases, BROKER.component().getConnectionFactory())) {
+            return round.play(played -> warnings.stream().anyMatch(line -> line.contains("Route '" + played.name())));
+        }
+    }
+
+    private static List<ShapeCase> selected() {
+        List<ShapeCase> cases = ShapeCase.all();
+        Collections.shuffle(cases, new Random(Long.getLong("shapes.seed", 1)));
+        if (ONLY != null) {
+            return cases.stream().filter(one -> one.name().matches(ONLY)).toList();
+        }
+        return Boolean.getBoolean("redlock.long") ? cases : coveringAllPairs(cases);
+    }
+
+    /** Takes first the cases with the most new pairs. Each feature also comes both inside and around each shape. */
+    private static List<ShapeCase> coveringAllPairs(List<ShapeCase> cases) {
+        List<ShapeCase> taken = new ArrayList<>();
+        Set<List<Object>> covered = new HashSet<>();
+        for (int wanted = pairsOf(cases.get(0)).size(); wanted > 0; wanted--) {
+            for (ShapeCase one : cases) {
+                if (pairsOf(one).stream()
+                                .filter(pair -> !covered.contains(pair))
+                                .count()
+                        >= wanted) {
+                    covered.addAll(pairsOf(one));
+                    taken.add(one);
+                }
+            }
+        }
+        return taken;
+    }
+
+    private static List<List<Object>> pairsOf(ShapeCase one) {
+        return List.of(
+                List.of(one.feature(), one.shape(), one.inside()),
+                List.of(one.feature(), one.ending(), one.nesting()),
+                List.of(one.shape(), one.ending()),
+                List.of(one.shape(), one.nesting(), one.inside()),
+                List.of(one.ending(), one.inside()));
+    }
+
+    /** Cases that wait for a lease to end share their rounds, so that the other rounds are short. */
+    private static List<List<ShapeCase>> inRounds(List<ShapeCase> cases) {
+        List<List<ShapeCase>> rounds = new ArrayList<>();
+        List<ShapeCase> forced =
+                cases.stream().filter(one -> one.ending() == Ending.FORCED_STOP).toList();
+        List<ShapeCase> others = cases.stream()
+                .filter(one -> one.ending() != Ending.FORCED_STOP)
+                .sorted(Comparator.comparing(one -> one.ending() != Ending.LOST_LEASE))
+                .toList();
+        Stream.of(forced, others).forEach(kind -> {
+            for (int from = 0; from < kind.size(); from += CASES_PER_ROUND) {
+                rounds.add(kind.subList(from, Math.min(kind.size(), from + CASES_PER_ROUND)));
+            }
+        });
+        return rounds;
     }
 }

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -45,12 +43,8 @@ class ShapeTableTest {
     }
 
     private static String cell(Feature feature, Shape shape) {
-        List<String> open = ShapeCase.all().stream()
-                .filter(one -> one.feature() == feature && one.shape() == shape && one.isOpen())
-                .map(one -> (one.inside() ? "inside, " : "around, ")
-                        + one.ending().name().toLowerCase(Locale.ROOT).replace('_', ' '))
-                .toList();
-        String usual = shape.escapes(feature) ? "inside only" : "holds";
-        return open.isEmpty() ? usual : "**open:** " + String.join("; ", open);
+        boolean warns = ShapeCase.all().stream()
+                .anyMatch(one -> one.feature() == feature && one.shape() == shape && one.warns());
+        return (shape.escapes(feature) ? "inside only" : "holds") + (warns ? "; warns in a transaction" : "");
     }
 }
