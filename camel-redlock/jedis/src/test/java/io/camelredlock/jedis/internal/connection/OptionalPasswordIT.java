@@ -14,6 +14,7 @@ import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;
 import io.camelredlock.testkit.RedisNodesExtension;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,29 +55,36 @@ final class OptionalPasswordIT extends SingleNodeFixture {
         right.awaitOk();
         wrong.awaitOk();
         try (Jedis control = redis.jedis()) {
-            control.configSet("requirepass", "secret");
-            try {
+            withSetting(control, "requirepass", "secret", () -> {
                 control.sendCommand(Protocol.Command.CLIENT, "KILL", "TYPE", "normal", "SKIPME", "yes");
 
                 wrong.awaitCondition("authentication failed (WRONGPASS)");
                 await().atMost(TIMEOUT)
-                        .until(() -> right.ask(acquire("job", MINE)).outcome() == Outcome.GRANTED);
-            } finally {
-                control.configSet("requirepass", "");
-            }
+                        .until(() -> right.ask(acquire("job-" + UUID.randomUUID(), MINE))
+                                        .outcome()
+                                == Outcome.GRANTED);
+            });
         }
     }
 
     @Test
     void aServerThatIsFullStillSaysSo() {
         try (Jedis control = redis.jedis()) {
-            String limit = control.configGet("maxclients").get("maxclients");
-            control.configSet("maxclients", "1");
-            try {
-                converse(options().passwordOptional(true)).awaitCondition("maxclients");
-            } finally {
-                control.configSet("maxclients", limit);
-            }
+            withSetting(
+                    control,
+                    "maxclients",
+                    "1",
+                    () -> converse(options().passwordOptional(true)).awaitCondition("maxclients"));
+        }
+    }
+
+    private static void withSetting(Jedis control, String name, String value, Runnable check) {
+        String before = control.configGet(name).get(name);
+        control.configSet(name, value);
+        try {
+            check.run();
+        } finally {
+            control.configSet(name, before);
         }
     }
 
