@@ -75,6 +75,8 @@
         <configuration>
           <systemPropertyVariables>
             <org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>info</org.slf4j.simpleLogger.log.io.camelredlock.jedis.internal.connection.ProblemLog>
+            <!-- A test reads that a leader keeps its term, which is no warning. -->
+            <org.slf4j.simpleLogger.log.io.camelredlock.core.internal.lease.ExtensionRound>info</org.slf4j.simpleLogger.log.io.camelredlock.core.internal.lease.ExtensionRound>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -11,6 +11,7 @@ import io.camelredlock.core.internal.election.LeaderCache;
 import io.camelredlock.core.internal.election.LeadershipTerm;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.Losses;
+import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class LeaderElection {
     private final String namespace;
     private final Campaign campaign;
     private final Alarm backOff;
+    private final Alarm holderLeads;
     private final ElectionEvents events;
     private final LeaderCache knownLeader;
     private final InlineSerialExecutor serial = new InlineSerialExecutor(failure -> recover());
@@ -53,10 +55,9 @@ public final class LeaderElection {
     private @Nullable LeadershipTerm leaving;
     private CompletionStage<?> released = CompletableFuture.completedStage(null);
 
-    LeaderElection(
-            LockRegistry registry, Timers timers, RedlockOptions options, String namespace, ElectionEvents events) {
-        this.timers = timers;
-        this.options = options;
+    LeaderElection(LockRegistry registry, NodeGroup nodes, String namespace, ElectionEvents events) {
+        this.timers = nodes.timers();
+        this.options = nodes.options();
         this.namespace = namespace;
         LeaseRequest request = LeaseRequest.of(options, List.of(Resource.leadership(namespace)))
                 .timeout(LeaseRequest.FOREVER)
@@ -64,7 +65,8 @@ public final class LeaderElection {
                 .autoExtend(true);
         this.events = events;
         this.backOff = new Alarm(timers, serial);
-        this.knownLeader = new LeaderCache(timers, options);
+        this.knownLeader = new LeaderCache(nodes, request);
+        this.holderLeads = new Alarm(timers, serial);
         this.campaign = new Campaign(registry, request, serial, this::elected, this::observed);
     }
 
@@ -292,9 +294,20 @@ public final class LeaderElection {
             serial.run(() -> {
                 if (mode != Mode.STOPPED && term == null) {
                     knownLeader.learn(result);
-                    events.leaderIs(this, knownLeader.get());
+                    reportLeader();
                 }
             });
+        }
+    }
+
+    /** No reply tells a follower that the holder's wait has ended, so a timer does. */
+    private void reportLeader() {
+        if (mode != Mode.STOPPED && term == null) {
+            long waitNanos = knownLeader.waitNanos();
+            events.leaderIs(this, knownLeader.get());
+            if (waitNanos > 0) {
+                holderLeads.set(waitNanos, this::reportLeader);
+            }
         }
     }
 }

@@ -2,6 +2,7 @@
 package io.camelredlock.core;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -12,14 +13,21 @@ import java.util.OptionalLong;
  * @param predecessorLag how long other clients may still get votes from the server that this one replaced. A new holder waits that
  *     much longer for this incarnation (S-D3)
  * @param suspicion why the client assumes such a server although this one shows no promotion, in words an operator can act on; else empty
+ * @param confirmation present if a leader may keep its term on another server: see {@link Takeover#CONFIRMED}
  */
-public record Mandate(OptionalLong askedNanos, Duration predecessorLag, String suspicion) {
+public record Mandate(
+        OptionalLong askedNanos, Duration predecessorLag, String suspicion, Optional<Confirmation> confirmation) {
 
     /** The mandate of a server that has no witnesses and replaced no other server. */
     public static final Mandate PERMANENT = new Mandate(OptionalLong.empty(), Duration.ZERO);
 
-    /** Creates a mandate without a suspicion. */
+    /** Creates a mandate without a suspicion or a confirmation. */
     public Mandate(OptionalLong askedNanos, Duration predecessorLag) {
-        this(askedNanos, predecessorLag, "");
+        this(askedNanos, predecessorLag, "", Optional.empty());
+    }
+
+    /** Returns a copy with this confirmation. */
+    public Mandate confirmedBy(Confirmation check) {
+        return new Mandate(askedNanos, predecessorLag, suspicion, Optional.of(check));
     }
 }

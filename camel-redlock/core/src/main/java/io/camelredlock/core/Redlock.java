@@ -195,7 +195,7 @@ public final class Redlock implements AutoCloseable {
         Resource leadership = Resource.leadership(namespace);
         group.check(leadership);
         ElectionEvents events = new ElectionEvents(listener, callbacks.newQueue(leadership));
-        return shutdown.include(new LeaderElection(registry, group.timers(), options, namespace, events));
+        return shutdown.include(new LeaderElection(registry, group, namespace, events));
     }
 
     /** Returns the list of the cluster's members, which this engine can join and watch. */
@@ -232,9 +232,26 @@ public final class Redlock implements AutoCloseable {
         return group.trust().histories().report();
     }
 
-    /** Returns the takeover wait of a lock that is requested now; empty if there is none, or if no quorum of nodes votes. */
+    /** Returns the takeover wait of a lock or leadership that is requested now; empty if there is none, or if no quorum of nodes votes. */
     public Optional<TakeoverDelay> takeoverDelay() {
-        return group.trust().histories().delay();
+        Optional<TakeoverDelay> ofLocks = group.trust().histories().delay();
+        return ofLocks.filter(TakeoverDelay::everyLock)
+                .or(group.trust().confirmations()::delay)
+                .or(() -> ofLocks);
+    }
+
+    /**
+     * Returns why a leader of this engine would lose its term if its only node failed over now, in words an operator can act on. Empty if it
+     * would keep its term, provided that it reaches the new master in time. Also empty with several nodes and with {@link Takeover#CLASSIC}, where a fail-over alone ends no term.
+     */
+    public Optional<String> failoverObstacle() {
+        if (group.size() > 1 || options.takeover() == Takeover.CLASSIC) {
+            return Optional.empty();
+        }
+        if (options.takeover() != Takeover.CONFIRMED) {
+            return Optional.of("this member does not use takeover=confirmed");
+        }
+        return Optional.of(group.trust().confirmations().obstacle()).filter(why -> !why.isEmpty());
     }
 
     /** Returns whether a quorum of nodes can vote. While the node list changes, both lists need one. */

@@ -8,5 +8,10 @@ public enum Takeover {
     /** It always waits. Use this mode if you trust neither the data nor the clocks of the nodes. */
     STRICT,
     /** It never waits. This is textbook Redlock, which is only as safe as the data and clocks of the nodes. */
-    CLASSIC
+    CLASSIC,
+    /**
+     * It waits as with {@link #GUARDED}, but a leader keeps its term when its only Redis fails over or restarts (S-Y). In return, the
+     * successor of a leader that did not release also waits until it has confirmed that its server is still the master.
+     */
+    CONFIRMED
 }

@@ -24,5 +24,7 @@ public enum TakeoverCause {
     /** The engine cannot check whether the server keeps its data. */
     UNCHECKED_SERVER,
     /** The member always waits: {@link Takeover#STRICT}. */
-    STRICT
+    STRICT,
+    /** An earlier leader may have kept its term on another server: {@link Takeover#CONFIRMED}. Only leaderships wait. */
+    UNCONFIRMED_MASTER
 }

@@ -4,6 +4,7 @@ package io.camelredlock.jedis;
 import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
@@ -47,6 +48,9 @@ public final class JedisNodes {
     /** Creates the same nodes as {@link #create}, grouped into {@code nodes} and {@code previousNodes}. */
     public static NodeLists lists(JedisOptions options, RedlockOptions engine, Executor threads, Ticker ticker) {
         NodeSettings settings = new NodeSettings(options, engine, threads, ticker);
+        if (engine.takeover() == Takeover.CONFIRMED) {
+            checkForConfirmed(options);
+        }
         CredentialsSource credentials = new CredentialsSource(options, threads, ticker);
         List<Planned> plan = plan(new TopologySettings(options, engine, threads, ticker, credentials));
         boolean mayShare = plan.size() == 2
@@ -73,6 +77,25 @@ public final class JedisNodes {
             }
         }
         return new NodeLists(current, previous);
+    }
+
+    /** Refuses nodes on which a leader cannot keep its term safely (S-Y4). */
+    private static void checkForConfirmed(JedisOptions options) {
+        List<NodeUri> nodes = NodeUriParser.parse(options.nodes());
+        if (!options.previousNodes().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "takeover=confirmed does not work with previousNodes: use takeover=guarded while you change nodes");
+        }
+        if (nodes.size() > 1 || nodes.get(0).kind() == NodeUri.Kind.CLUSTER) {
+            throw new IllegalArgumentException(
+                    "takeover=confirmed needs one address or one Sentinel group in nodes: use takeover=guarded,"
+                            + " with which leaders on three nodes or shards outlast the fail-over of one");
+        }
+        if (nodes.get(0).kind() == NodeUri.Kind.ADDRESS && options.addressLag() == null) {
+            throw new IllegalArgumentException(
+                    "takeover=confirmed needs addressLag: set it to the longest time for which the address may still"
+                            + " lead to a replaced master, or to 0 if it never moves");
+        }
     }
 
     private static List<Planned> plan(TopologySettings settings) {

@@ -26,7 +26,9 @@ public final class ModelGroup {
         /** The same with default options. */
         ADDRESS_BY_DEFAULT(0, 0),
         /** A server's own port on the clients' machine, with default options. It never moves. */
-        FIXED(0, 0);
+        FIXED(0, 0),
+        /** A server whose clients set {@code addressLag} to 0. */
+        NEVER_MOVES(0, 0);
 
         private final int witnesses;
         private final int listed;
@@ -38,6 +40,10 @@ public final class ModelGroup {
 
         public boolean hasWitnesses() {
             return witnesses > 0;
+        }
+
+        public boolean failsOver() {
+            return this != FIXED && this != NEVER_MOVES;
         }
     }
 
@@ -55,6 +61,7 @@ public final class ModelGroup {
     private final Map<ModelServer, ModelTraces> traces = new HashMap<>();
     private final List<ModelServer> servers;
     private ModelServer standby;
+    private long unnoticedNanos;
 
     public ModelGroup(VirtualTime time, Kind kind, ModelServer first) {
         this.time = time;
@@ -112,6 +119,7 @@ public final class ModelGroup {
     public void demote() {
         standby.replicate(master().server());
         withoutReplica.remove(standby);
+        traces(standby).replicateModes(traces(master().server()));
     }
 
     /** What the clients that used the server have left there. */
@@ -122,6 +130,18 @@ public final class ModelGroup {
     /** Whether the server was replaced, and has not been a replica since. */
     public boolean hasLostReplicas(ModelServer server) {
         return withoutReplica.contains(server);
+    }
+
+    /** Whether the server has lost its replica, has noticed that, and has not regained it (S-Y5). */
+    public boolean missesReplica(ModelServer server) {
+        return hasLostReplicas(server)
+                && !standby.isReplica()
+                && time.nanos() - master().sinceNanos() >= (server.equals(standby) ? unnoticedNanos : 0);
+    }
+
+    /** Lets a replaced master notice the loss of its replica only after this time, as in a network partition. */
+    public void noticeLossAfter(Duration silence) {
+        unnoticedNanos = silence.toNanos();
     }
 
     /**

@@ -2,6 +2,8 @@
 package io.camelredlock.core.model;
 
 import io.camelredlock.core.Mandate;
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,19 @@ public interface ModelRoute {
     /** Whether a marker that was written in this epoch counts. */
     default boolean acceptsMarkerOf(String markerEpoch) {
         return true;
+    }
+
+    /** The start of the latest check that found the present server; empty if the address never moves (S-Y1). */
+    default OptionalLong checkedNanos() {
+        return OptionalLong.empty();
+    }
+
+    /** Brings the next check forward. */
+    default void checkSoon() {}
+
+    /** For how long a leader may hold on another server although a check finds this one. */
+    default Duration confirmationLag(ModelServer server) {
+        return Duration.ZERO;
     }
 
     /** The server refused a command with this error code. */

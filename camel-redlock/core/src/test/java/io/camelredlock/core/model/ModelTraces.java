@@ -2,11 +2,15 @@
 package io.camelredlock.core.model;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** The two keys that show when a member last used a server (S-D4): the note of its settings, and the fingerprint. Both expire. */
+/** The two keys that show when a member last used a server (S-D4): the note of its settings, and the fingerprint. Both expire. The notes also show the takeover modes (S-Y3). */
 public final class ModelTraces {
 
     private final VirtualTime time;
+    private final Map<String, Long> modeEndMillis = new TreeMap<>();
     private long notedMillis;
     private long noteEndMillis;
     private long maxTtlMillis;
@@ -25,6 +29,22 @@ public final class ModelTraces {
             maxTtlMillis = own;
             fingerprintEndMillis = notedMillis + 3 * own;
         }
+    }
+
+    /** A member records its takeover mode for this time. */
+    public void noteMode(String mode, Duration life) {
+        modeEndMillis.merge(mode, time.wallMillis() + life.toMillis(), Math::max);
+    }
+
+    /** The takeover modes that members have recorded lately. */
+    public List<String> modes() {
+        modeEndMillis.values().removeIf(end -> end < time.wallMillis());
+        return List.copyOf(modeEndMillis.keySet());
+    }
+
+    void replicateModes(ModelTraces master) {
+        modeEndMillis.clear();
+        modeEndMillis.putAll(master.modeEndMillis);
     }
 
     public long noteAgeMillis() {

@@ -15,6 +15,11 @@ public interface Routes {
         throw new UnsupportedOperationException("Only the tests of the Jedis module can follow a master");
     }
 
+    /** Makes the link exchange notes on takeover modes, and confirm its server if they call for that. */
+    default void compareModes(ModelGroup group, ModelNode link, ClientClock clock, RedlockOptions options) {
+        throw new UnsupportedOperationException("Only the tests of the Jedis module can compare takeover modes");
+    }
+
     /** Makes the link check its server for evictions. */
     default void checkEvictions(ModelNode link) {
         throw new UnsupportedOperationException("Only the tests of the Jedis module can check for evictions");

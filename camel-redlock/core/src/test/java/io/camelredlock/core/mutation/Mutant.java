@@ -34,7 +34,7 @@ enum Mutant {
             "STRICT"),
     NO_CONFIRMING_ROUND(
             "TakeoverWait",
-            "lease.mint()",
+            "lease.mint(this::isConfirmed)",
             "CompletableFuture.completedFuture(Optional.of(lease.state().fences()))",
             "TakeoverTest#theTokenIsMintedAfterTheWait"),
     WAIT_RETRIES_FOR_EVER(
@@ -43,7 +43,7 @@ enum Mutant {
             "> Long.MAX_VALUE",
             "StuckTakeoverTest#waitThatCannotMintStartsOver"),
     PROCESSES_START_RIGHT_AFTER_A_STEP(
-            "ClockSteps", "quietUntil = Math.max(quietUntil, at + windowNanos);", "", "GUARDED"),
+            "ClockSteps", "quietUntil = Math.max(quietUntil, at + windowNanos + reachNanos);", "", "GUARDED"),
     VANISHED_KEYS_IGNORED(
             "NodeHistory",
             "if (shown.vanished()) {",

@@ -176,7 +176,7 @@ final class WaitMutants {
             new Mutation(
                     "S-T5 no wait is shortened",
                     "TakeoverRule",
-                    "if (takeover == Takeover.GUARDED) {",
+                    "if (trustsEvidence()) {",
                     "if (false) {",
                     "WaitLengthTest#vanishedKeyDelaysOtherNamesForTheRestOfTheLongestHold"),
             new Mutation(

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
 /**
  * Steps the clocks of nodes by 1 ms to 10 days. In {@code guarded} a clock steps only where S-T4 can detect it: all processes have
@@ -25,6 +26,8 @@ final class ClockSteps {
     private final long windowNanos;
     private final Map<ModelServer, Long> nextStep = new HashMap<>();
     private final Map<ModelServer, Duration> daysAhead = new HashMap<>();
+    private Predicate<ModelServer> isUsedByAll = server -> true;
+    private long reachNanos;
     private long quietUntil;
 
     ClockSteps(SimulatedClient.World world, RedlockOptions options) {
@@ -32,6 +35,12 @@ final class ClockSteps {
         this.random = world.random();
         this.options = options;
         this.windowNanos = options.longestHold().toNanos();
+    }
+
+    /** Lets a replicated server's clock step only while every process uses it. A new process could miss a step for {@code reach} longer. */
+    void onlyWhile(Predicate<ModelServer> usedByAll, Duration reach) {
+        isUsedByAll = usedByAll;
+        reachNanos = reach.toNanos();
     }
 
     /** The time until a process may start. One that starts right after a step cannot detect it. */
@@ -58,6 +67,7 @@ final class ClockSteps {
         long millis = drawMillis();
         int kind = random.nextInt(16);
         if (kind == 0
+                && reachNanos == 0
                 && !world.extras().contains(Extra.SENTINEL)
                 && !world.extras().contains(Extra.CLUSTER)) {
             stepByDays(server);
@@ -73,7 +83,7 @@ final class ClockSteps {
     boolean step(ModelServer server, long millis) {
         boolean isSeen = world.time().nanos() >= nextStep.getOrDefault(server, 0L)
                 && server.links().stream().allMatch(ModelNode::knowsClock);
-        if (options.takeover() == Takeover.GUARDED && !isSeen) {
+        if (options.takeover() != Takeover.STRICT && !(isSeen && isUsedByAll.test(server))) {
             return false;
         }
         note(server, 0);
@@ -83,10 +93,10 @@ final class ClockSteps {
     }
 
     private void note(ModelServer server, long inNanos) {
-        if (options.takeover() == Takeover.GUARDED) {
+        if (options.takeover() != Takeover.STRICT) {
             long at = world.time().nanos() + inNanos;
             nextStep.put(server, at + spacingNanos());
-            quietUntil = Math.max(quietUntil, at + windowNanos);
+            quietUntil = Math.max(quietUntil, at + windowNanos + reachNanos);
         }
     }
 

@@ -9,9 +9,11 @@ import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 
 /** The faults of replicated nodes: fail-overs, two writable masters, late or restarted witnesses, stale addresses, moving slots. */
 final class Failovers {
@@ -23,6 +25,9 @@ final class Failovers {
     private final List<ModelGroup> groups;
     private final Duration window;
     private final boolean twoCellsShareAShard;
+    private boolean keepsTerms;
+    private boolean keepsReplica;
+    private long calmUntil;
     private boolean over;
 
     /** Gives each server of the world a replica, and keeps the present masters in the world's list. */
@@ -39,23 +44,39 @@ final class Failovers {
         twoCellsShareAShard = kind == ModelGroup.Kind.CLUSTER && !world.sparesMajority() && random.nextInt(4) == 0;
     }
 
-    void begin() {
-        if (kind == ModelGroup.Kind.FIXED) {
+    /** {@code confirmed} adds the faults that endanger a leader which keeps its term (S-Y). */
+    void begin(boolean confirmed) {
+        keepsTerms = confirmed;
+        if (!kind.failsOver()) {
             return;
         }
-        repeat(random.nextBoolean() ? 4 : kind.hasWitnesses() ? 12 : 24, this::failOver);
+        // Only a leader can keep a term, and frequent faults would leave none.
+        int rarity = keepsTerms && random.nextInt(4) > 0 ? 5 : 1;
+        repeat(rarity * (random.nextBoolean() ? 4 : kind.hasWitnesses() ? 12 : 24), this::failOver);
         repeat(1, this::replicate);
+        if (keepsTerms) {
+            beginConfirmed();
+        }
         if (!world.sparesMajority()) {
-            repeat(2, this::misinformClient);
+            repeat(rarity * 2, this::misinformClient);
         }
         if (kind == ModelGroup.Kind.SENTINEL) {
-            repeat(4, this::restartSentinel);
-            repeat(4, this::resetSentinel);
+            repeat(rarity * 4, this::restartSentinel);
+            repeat(rarity * 4, this::resetSentinel);
             repeat(1, this::greet);
         } else if (kind == ModelGroup.Kind.CLUSTER) {
             repeat(12, this::migrate);
         } else {
             repeat(4, this::swingBack);
+        }
+    }
+
+    /** If a replaced master keeps a second replica, S-Y5 does not apply and S-Y1 alone protects. The address must not return then. */
+    private void beginConfirmed() {
+        repeat(6, this::leaveRivalsBehind);
+        keepsReplica = kind == ModelGroup.Kind.ADDRESS && random.nextBoolean();
+        if (keepsReplica) {
+            groups.forEach(group -> group.noticeLossAfter(Duration.ofDays(1)));
         }
     }
 
@@ -74,9 +95,36 @@ final class Failovers {
     }
 
     private void failOver(ModelGroup group) {
+        if (isCalm()) {
+            return;
+        }
         world.figures().count(kind.hasWitnesses() ? Figure.FAILED_OVER : Figure.ADDRESS_MOVED);
         boolean isShared = twoCellsShareAShard && groups.indexOf(group) < 2;
         (isShared ? groups.subList(0, 2) : List.of(group)).forEach(this::promote);
+    }
+
+    /**
+     * Cuts the leader off, so that its key on the old master expires soon after the fail-over that follows. The others have just
+     * checked that master, and then get no news or stale news.
+     */
+    private void leaveRivalsBehind(ModelGroup group) {
+        String holder = group.master().server().lastHolder(SimulatedCandidate.LEADERSHIP);
+        Map<Boolean, List<ModelNode>> links = clients.stream()
+                .collect(Collectors.partitioningBy(
+                        client -> client.redlock().options().memberId().equals(holder),
+                        Collectors.mapping(client -> client.links().get(0), Collectors.toList())));
+        List<ModelNode> leader = links.getOrDefault(true, List.of());
+        List<ModelNode> rivals = links.getOrDefault(false, List.of());
+        replicate(group);
+        leader.forEach(link -> link.down(true));
+        within(0.7, () -> {
+            long delayNanos = random.nextBoolean() ? -1 : 2 * window.toNanos();
+            rivals.forEach(link -> link.route().checkSoon());
+            delay(rivals, witness -> delayNanos);
+            failOver(group);
+            leader.forEach(link -> link.down(false));
+            within(3, () -> delay(rivals, witness -> 0));
+        });
     }
 
     private void promote(ModelGroup group) {
@@ -89,14 +137,41 @@ final class Failovers {
         if (!group.standby().isReplica()) {
             world.figures().count(kind.hasWitnesses() ? Figure.MASTER_NAMED_AGAIN : Figure.ADDRESS_RETURNED);
         }
+        boolean wasPromotion = group.standby().isReplica();
         ModelGroup.Master master = group.failOver();
         world.servers().set(groups.indexOf(group), master.server());
         for (ModelWitness witness : group.witnesses()) {
             within(random.nextInt(3) == 0 ? 5 : 0.1, () -> witness.learn(master));
         }
         if (kind.hasWitnesses() || random.nextBoolean()) {
-            within(random.nextInt(3) == 0 ? 0.1 : 12, group::demote);
+            within(random.nextInt(3) == 0 ? 0.1 : 12, () -> {
+                if (!isCalm()) {
+                    group.demote();
+                }
+            });
         }
+        if (keepsTerms && kind == ModelGroup.Kind.ADDRESS && !keepsReplica && wasPromotion && random.nextInt(3) == 0) {
+            within(0.9, () -> returnEarly(group, master));
+        }
+    }
+
+    /** The address returns once, and the old master does not regain its replica while a leader may still hold there. */
+    private void returnEarly(ModelGroup group, ModelGroup.Master promoted) {
+        if (group.master().equals(promoted) && !group.standby().isReplica()) {
+            world.figures().count(Figure.EARLY_RETURN);
+            world.servers().set(groups.indexOf(group), group.failOver().server());
+            calmUntil = world.time().nanos() + leftNanos();
+        }
+    }
+
+    private boolean isCalm() {
+        return world.time().nanos() < calmUntil;
+    }
+
+    /** The time after a move by which no lease relies on the server that the address has left. */
+    private long leftNanos() {
+        Duration probe = Collections.max(List.of(window, Duration.ofSeconds(4)));
+        return ModelGroup.ADDRESS_LAG.plus(probe).plus(window).toNanos() / 50 * 51;
     }
 
     /**
@@ -104,10 +179,9 @@ final class Failovers {
      * server for the longest hold. With default options a flush would erase the record of the return.
      */
     private boolean mayReturn(ModelGroup group) {
-        Duration probe = Collections.max(List.of(window, Duration.ofSeconds(4)));
-        long leftNanos = ModelGroup.ADDRESS_LAG.plus(probe).plus(window).toNanos() / 50 * 51;
         return kind == ModelGroup.Kind.ADDRESS
-                && world.time().nanos() - group.master().sinceNanos() > leftNanos;
+                && !keepsReplica
+                && world.time().nanos() - group.master().sinceNanos() > leftNanos();
     }
 
     private void swingBack(ModelGroup group) {

@@ -2,6 +2,7 @@
 package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
@@ -62,17 +63,17 @@ final class Faults {
         stretch = stretch(options);
         ttlMillis = options.ttl().toMillis();
         calmNanos = world.extras().contains(Extra.NEW_NAMES) ? stretch * Simulation.LENGTH.toNanos() / 2 : 0;
-        // A double fault needs a holder, and frequent faults would leave none.
-        rarity = world.extras().contains(Extra.DOUBLE_FAULTS) ? 8 : 1;
+        // A double fault needs a holder and a fail-over a leader, and frequent faults would leave none.
+        rarity = world.extras().contains(Extra.DOUBLE_FAULTS) ? 8 : scope.takeover() == Takeover.CONFIRMED ? 3 : 1;
         plan();
         if (random.nextInt(8) < 5) { // some of these schedules see no hit
             servers.subList(0, world.faultyNodes()).forEach(server -> server.whenExecuted(() -> aim(server)));
         }
     }
 
-    /** By how much a schedule and its faults are slowed down for the long ttls of {@code mixedTtl}. */
+    /** By how much a schedule and its faults are slowed down for the long ttls of {@code mixedTtl} and {@code confirmed}. */
     static int stretch(RedlockOptions options) {
-        return options.mixedTtl() ? 7 : 1;
+        return options.mixedTtl() ? 7 : options.takeover() == Takeover.CONFIRMED ? 4 : 1;
     }
 
     private void plan() {
@@ -164,21 +165,25 @@ final class Faults {
             return;
         }
         boolean guarded =
-                scope.takeover() == Takeover.GUARDED; // guarded misses a key that vanishes with its metadata (S-T3)
+                scope.takeover() != Takeover.STRICT; // guarded misses a key that vanishes with its metadata (S-T3)
         switch (count(Figure.NODE_RESTARTED_EMPTY, guarded ? Figure.KEY_DELETED : Figure.KEY_AND_META_DELETED)) {
             case NODE_RESTARTED_EMPTY -> restart(server, server::forget);
             case NODE_RESTARTED -> restart(server, server::restart);
             case NODE_REWOUND -> restart(server, server::rewind);
             case NODE_FLUSHED -> server.flush();
             case NODE_DATA_REPLACED -> server.replaceData();
-            case KEY_DELETED -> server.delete(world.lock());
+            case KEY_DELETED -> server.delete(target());
             default -> server.deleteAll(world.lock());
         }
     }
 
     private void evict(ModelServer server) {
-        server.evict(world.lock(), random.nextBoolean() ? ModelServer.KEY_AND_HASH : random.nextInt(16));
+        server.evict(target(), random.nextBoolean() ? ModelServer.KEY_AND_HASH : random.nextInt(16));
         figures.count(Figure.KEY_EVICTED);
+    }
+
+    private Resource target() {
+        return scope.takeover() == Takeover.CONFIRMED ? SimulatedCandidate.LEADERSHIP : world.lock();
     }
 
     private void resetStatistics(ModelServer server) {

@@ -15,6 +15,8 @@ public final class Figures {
     public enum Figure {
         SCHEDULES,
         TERMS,
+        /** Fail-overs and restarts through which a leader kept its term. */
+        TERMS_KEPT,
         HEALS,
         WAITS,
         SECOND_ROUNDS,
@@ -61,7 +63,10 @@ public final class Figures {
         CLOCK_STEPPED,
         CLOCK_STEPPED_BY_DAYS,
         CLOCK_STEP_UNDONE,
-        DOUBLE_FAULT;
+        DOUBLE_FAULT,
+        /** Returns of an address while a leader may still hold its term on the other server. */
+        EARLY_RETURN,
+        OTHER_MODE_JOINED;
 
         boolean isFault() {
             return compareTo(NODE_FROZEN) >= 0;
@@ -72,8 +77,15 @@ public final class Figures {
             return compareTo(FAILED_OVER) >= 0 && compareTo(STATISTICS_RESET) <= 0;
         }
 
+        public boolean needsConfirmed() {
+            return this == TERMS_KEPT || this == EARLY_RETURN || this == OTHER_MODE_JOINED;
+        }
+
         private boolean disturbsNodes() {
-            return compareTo(KEY_EVICTED) >= 0 || this == FAILED_OVER || this == ADDRESS_MOVED || this == SLOT_MIGRATED;
+            return (compareTo(KEY_EVICTED) >= 0 && this != OTHER_MODE_JOINED)
+                    || this == FAILED_OVER
+                    || this == ADDRESS_MOVED
+                    || this == SLOT_MIGRATED;
         }
 
         /** Whether a node loses data, or its clock steps. */

@@ -3,7 +3,9 @@ package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelGroup;
+import java.util.Collections;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,24 @@ public record Plan(long seed, Takeover takeover, boolean nodesForget, Set<Extra>
         } else if (chosen.contains(Extra.HEALTHY_MAJORITY)) {
             chosen.retainAll(Extra.SPARE_THE_MAJORITY);
         }
+        if (takeover == Takeover.CONFIRMED) {
+            fitToOneNode(chosen, new SplittableRandom(17 * seed));
+        }
         return new Plan(seed, takeover, takeover != Takeover.CLASSIC, chosen);
+    }
+
+    /** {@code confirmed} concerns the leaders on one node, which is a Sentinel group, a moving address or a single server. */
+    private static void fitToOneNode(Set<Extra> chosen, SplittableRandom random) {
+        chosen.removeAll(Set.of(Extra.EVEN_NODES, Extra.CLUSTER, Extra.DOUBLE_FAULTS, Extra.NEW_NAMES));
+        chosen.add(Extra.ELECTION);
+        if (Collections.disjoint(chosen, Set.of(Extra.SENTINEL, Extra.ADDRESS, Extra.UNUSED_SERVERS))) {
+            int place = random.nextInt(10);
+            chosen.add(place < 4 ? Extra.SENTINEL : place < 9 ? Extra.ADDRESS : Extra.UNUSED_SERVERS);
+        }
+    }
+
+    boolean isConfirmed() {
+        return takeover == Takeover.CONFIRMED;
     }
 
     /** Whether the schedule has this extra, and its nodes may lose data. */
@@ -38,18 +57,20 @@ public record Plan(long seed, Takeover takeover, boolean nodesForget, Set<Extra>
             return ModelGroup.Kind.CLUSTER;
         }
         if (risks(Extra.ADDRESS)) {
-            return seed % 7 == 0 ? ModelGroup.Kind.ADDRESS_BY_DEFAULT : ModelGroup.Kind.ADDRESS;
+            return seed % 7 == 0 && !isConfirmed() ? ModelGroup.Kind.ADDRESS_BY_DEFAULT : ModelGroup.Kind.ADDRESS;
         }
-        return risks(Extra.UNUSED_SERVERS) ? ModelGroup.Kind.FIXED : null;
+        ModelGroup.Kind fixed = isConfirmed() ? ModelGroup.Kind.NEVER_MOVES : ModelGroup.Kind.FIXED;
+        return risks(Extra.UNUSED_SERVERS) ? fixed : null;
     }
 
-    /** A client cannot detect a step on a server that it is not connected to, and S-D3 trusts the age of a marker. */
+    /** A client cannot detect a step on a server that it is not connected to, and S-D3 trusts the age of a marker. So in {@code confirmed} a master's clock steps only while every client uses it. */
     boolean mayStepClocks() {
         ModelGroup.Kind kind = topology();
         return nodesForget
                 && !extras.contains(Extra.HEALTHY_MAJORITY)
                 && (kind == null
-                        || kind == ModelGroup.Kind.FIXED
+                        || !kind.failsOver()
+                        || (isConfirmed() && seed % 3 == 0)
                         || (takeover == Takeover.STRICT && kind.hasWitnesses()));
     }
 

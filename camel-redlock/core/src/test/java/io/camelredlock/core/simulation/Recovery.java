@@ -39,7 +39,11 @@ final class Recovery {
     static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
         Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : options.longestHold();
+        Duration confirmation = options.takeover() == Takeover.CONFIRMED && topology == ModelGroup.Kind.ADDRESS
+                ? lag(options, topology).multipliedBy(2).plus(options.longestHold()) // S-Y5
+                : Duration.ZERO;
         return leftOver.plus(takeover)
+                .plus(confirmation)
                 .plus(topology == null ? Duration.ZERO : lag(options, topology))
                 .plus(ATTEMPTS);
     }
@@ -49,7 +53,7 @@ final class Recovery {
         Duration probe = Collections.max(List.of(options.longestMaxTtl(), Duration.ofSeconds(4)));
         return switch (topology) {
             case SENTINEL -> options.longestHold();
-            case CLUSTER -> Duration.ZERO;
+            case CLUSTER, NEVER_MOVES -> Duration.ZERO;
             case ADDRESS -> probe.plus(ModelGroup.ADDRESS_LAG);
             // On a fixed address, a restart and a clock step together can look like a return (S-D4).
             case ADDRESS_BY_DEFAULT, FIXED -> probe.plusSeconds(60);

@@ -17,6 +17,9 @@ public final class Schedules {
     /** Of ten consecutive seeds, seven run in {@code guarded}, two in {@code strict} and one in {@code classic}. */
     private static final int MIX = 10;
 
+    /** One seed in so many runs in {@code confirmed} instead of {@code guarded}. */
+    private static final int CONFIRMED_EVERY = 20;
+
     private static final int IN_EVERY_BUILD = 1_000;
 
     private final Map<Takeover, Figures> figures = new TreeMap<>();
@@ -46,7 +49,8 @@ public final class Schedules {
 
     private Plan plan(long seed) {
         long place = Math.floorMod(seed, MIX);
-        Takeover drawn = place < 7 ? Takeover.GUARDED : place < 9 ? Takeover.STRICT : Takeover.CLASSIC;
+        Takeover trusting = seed % CONFIRMED_EVERY == 0 ? Takeover.CONFIRMED : Takeover.GUARDED;
+        Takeover drawn = place < 7 ? trusting : place < 9 ? Takeover.STRICT : Takeover.CLASSIC;
         return Plan.of(seed, onlyMode.isEmpty() ? drawn : Takeover.valueOf(onlyMode), onlyExtras);
     }
 

@@ -5,6 +5,7 @@ import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.Exhaustion;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
     private long steps = -1;
     private long lastToken;
     private int terms;
+    private String ledOn = "";
     private boolean heardGain;
     private boolean away;
     private boolean last;
@@ -55,7 +57,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
         if (last) {
             leaveWhenLeading();
         } else {
-            process.later(this::change, 10_000);
+            process.later(this::change, keepsTerms() ? 60_000 : 10_000);
         }
     }
 
@@ -98,11 +100,20 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
         }
         steps = clock().steps();
         long token = leadingToken();
+        String extendedOn = process.links().get(0).extendedOn();
+        if (token != 0 && token == lastToken && keepsTerms() && !extendedOn.equals(ledOn)) {
+            process.world().figures().count(Figures.Figure.TERMS_KEPT);
+        }
+        ledOn = extendedOn;
         if (token == 0 || token == lastToken) {
             return null;
         }
         lastToken = token;
         return new Leadership(token);
+    }
+
+    private boolean keepsTerms() {
+        return process.redlock().options().takeover() == Takeover.CONFIRMED;
     }
 
     /** The next term is another one even if its token is the same, as it can be where counters were lost and clocks stepped. */

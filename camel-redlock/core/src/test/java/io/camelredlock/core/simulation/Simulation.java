@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -28,6 +29,17 @@ final class Simulation {
 
     /** The result of a schedule. */
     record Result(Figures figures, List<String> violations) {}
+
+    /** A member of another mode in a schedule of {@code confirmed}. */
+    private enum GuardedCandidate implements Function<SimulatedClient, SimulatedClient.Work> {
+        OF_THIS_RELEASE,
+        OF_AN_EARLIER_RELEASE;
+
+        @Override
+        public SimulatedClient.Work apply(SimulatedClient process) {
+            return new SimulatedCandidate(process);
+        }
+    }
 
     static final Duration LENGTH = Duration.ofSeconds(20);
 
@@ -97,6 +109,9 @@ final class Simulation {
     }
 
     private Duration drawTtl(Set<Extra> extras) {
+        if (plan.isConfirmed()) { // A leader needs time to find the new master.
+            return Duration.ofMillis(2_000 + random.nextInt(4_000));
+        }
         if (extras.contains(Extra.MIXED_TTL)) {
             return Duration.ofMillis(2_000 + random.nextInt(1_000));
         }
@@ -105,7 +120,7 @@ final class Simulation {
 
     private List<ModelServer> drawServers(Set<Extra> extras) {
         int pairs = extras.contains(Extra.HEALTHY_MAJORITY) ? 1 + random.nextInt(2) : random.nextInt(3);
-        int nodes = 1 + 2 * pairs + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
+        int nodes = plan.isConfirmed() ? 1 : 1 + 2 * pairs + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
         return Arrays.asList(IntStream.rangeClosed(1, topology == ModelGroup.Kind.CLUSTER ? 3 : nodes)
                 .mapToObj(number -> new ModelServer(time, "node-" + number))
                 .toArray(ModelServer[]::new));
@@ -120,15 +135,18 @@ final class Simulation {
         time.afterEach(referee::look);
         servers.forEach(server -> server.longest(options.maxTtl()));
         extraFaults.begin(clocksStep);
-        if (topology == ModelGroup.Kind.FIXED) {
+        if (topology != null && !topology.failsOver()) {
             servers.forEach(ModelServer::flush);
             figures.add(Figure.NODE_UNUSED, servers.size());
         }
         if (topology != null) {
             failovers = new Failovers(world, topology, clients, options.longestHold());
-            failovers.begin();
+            failovers.begin(plan.isConfirmed());
         }
-        int count = 2 + random.nextInt(3);
+        if (plan.isConfirmed()) {
+            beginConfirmed(Objects.requireNonNull(failovers).groups().get(0));
+        }
+        int count = plan.isConfirmed() ? 2 * (random.nextInt(6) / 5) : 2 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             join(client -> new LockUser(client, locks()));
         }
@@ -144,8 +162,25 @@ final class Simulation {
         return new Result(figures, referee.violations());
     }
 
+    /** Adds a candidate of another mode to two schedules in five. */
+    private void beginConfirmed(ModelGroup group) {
+        if (group.kind().failsOver()) {
+            steps.onlyWhile(server -> server.links().size() == clients.size(), Recovery.longestWait(options, topology));
+        }
+        long length = LENGTH.multipliedBy(Faults.stretch(options)).toNanos();
+        switch (extraRandom.nextInt(5)) {
+            case 0 -> time.schedule(() -> join(GuardedCandidate.OF_THIS_RELEASE), extraRandom.nextLong(length));
+            case 1 -> {
+                // An earlier release never checks its server. It is safe only if every leader has seen its note.
+                group.servers().forEach(server -> group.traces(server).noteMode("guarded", Duration.ofDays(1)));
+                join(GuardedCandidate.OF_AN_EARLIER_RELEASE);
+            }
+            default -> {}
+        }
+    }
+
     private void joinOthers() {
-        for (int i = 0; i < 2 && world.extras().contains(Extra.ELECTION); i++) {
+        for (int i = 0; i < (plan.isConfirmed() ? 3 : 2) && world.extras().contains(Extra.ELECTION); i++) {
             join(SimulatedCandidate::new);
         }
         if (world.extras().contains(Extra.OPERATOR)) {
@@ -199,16 +234,27 @@ final class Simulation {
                     .maxTtl(random.nextBoolean() ? ttl : options.maxTtl())
                     .previousMaxTtl(options.maxTtl());
         }
-        RedlockOptions own = builder.memberId("m" + ++joined).build();
+        boolean isOtherMode = working instanceof GuardedCandidate;
+        figures.add(Figure.OTHER_MODE_JOINED, isOtherMode ? 1 : 0);
+        RedlockOptions own = builder.takeover(isOtherMode ? Takeover.GUARDED : plan.takeover())
+                .memberId("m" + ++joined)
+                .build();
         SimulatedClient client = new SimulatedClient(world, own, wallOff, working);
         clients.add(client);
+        connect(client, own);
+        client.work().begin();
+    }
+
+    private void connect(SimulatedClient client, RedlockOptions own) {
         if (plan.risks(Extra.EVICTIONS)) {
             client.links().forEach(routes::checkEvictions);
         }
         if (failovers != null) {
+            if (plan.isConfirmed() && client.working() != GuardedCandidate.OF_AN_EARLIER_RELEASE) {
+                routes.compareModes(failovers.groups().get(0), client.links().get(0), client.clock(), own);
+            }
             routes.follow(failovers.groups(), client.links(), client.clock(), own);
         }
-        client.work().begin();
     }
 
     /** Draws any ttl that may mix, and often the shortest or the longest. */

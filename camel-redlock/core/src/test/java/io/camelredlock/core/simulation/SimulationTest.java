@@ -27,7 +27,8 @@ class SimulationTest {
 
         assertThat(schedules.violations().size()).as("%s", schedules).isZero();
         if (schedules.isRepresentative()) {
-            Stream.of(Takeover.values()).forEach(takeover -> assertEventful(takeover, schedules.figures(takeover)));
+            Stream.of(Takeover.GUARDED, Takeover.STRICT, Takeover.CLASSIC)
+                    .forEach(takeover -> assertEventful(takeover, schedules.figures(takeover)));
         }
     }
 
@@ -50,7 +51,10 @@ class SimulationTest {
             case KEY_AND_META_DELETED -> takeover == Takeover.STRICT;
             case GRANTS_WITHOUT_CAUSE_TO_WAIT -> takeover == Takeover.GUARDED;
             case WAITS -> takeover != Takeover.CLASSIC;
-            default -> !figure.needsRoutes() && (takeover != Takeover.CLASSIC || !figure.losesData());
+            default ->
+                !figure.needsRoutes()
+                        && !figure.needsConfirmed()
+                        && (takeover != Takeover.CLASSIC || !figure.losesData());
         };
     }
 
@@ -67,7 +71,9 @@ class SimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Takeover.class)
+    @EnumSource(
+            value = Takeover.class,
+            names = {"GUARDED", "STRICT", "CLASSIC"})
     void seedReplaysExactly(Takeover takeover) {
         LongStream.range(1, 20)
                 .mapToObj(seed -> Plan.of(seed, takeover, ""))

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a takeover wait of one process that has no cause. In {@code guarded}, only two things excuse a wait: a grant of that name
+ * Reports a takeover wait of one process that has no cause. In {@code guarded} and {@code confirmed}, only two things excuse a wait: a grant of that name
  * that nobody released, or a node that has lost data, was replaced or has stepped its clock. While a majority of the nodes is
  * clean and reachable, nothing excuses a wait, however the contenders divide the nodes.
  */
@@ -72,7 +72,7 @@ final class WaitReferee implements Metrics {
         if (world.sparesMajority()) {
             return false;
         }
-        return options.takeover() != Takeover.GUARDED
+        return (options.takeover() != Takeover.GUARDED && options.takeover() != Takeover.CONFIRMED)
                 || world.figures().hasDisturbedNodes()
                 || wanted.stream().flatMap(List::stream).anyMatch(this::endedUnreleased);
     }

@@ -3,13 +3,17 @@ package io.camelredlock.jedis.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.Environment;
+import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
@@ -23,16 +27,19 @@ import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Replicated nodes and members that want one lock, under the simulation's referee. A test directs the faults. */
+/** Replicated nodes and members that want one lock or leadership, under the simulation's referee. A test directs the faults. */
 final class FailoverScene {
 
     static final Duration MAX_TTL = Duration.ofSeconds(4);
+
+    static final Resource LEADERSHIP = Resource.leadership("boss");
 
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random = new SplittableRandom(1);
@@ -80,7 +87,16 @@ final class FailoverScene {
     }
 
     Contender join(RedlockOptionsBuilder options) {
-        return new Contender(options);
+        return new Contender(options, true);
+    }
+
+    Contender join(Takeover takeover) {
+        return join(RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL).takeover(takeover));
+    }
+
+    /** A member in {@code guarded} that knows nothing of {@code confirmed}. The test writes its note. */
+    Contender joinAsEarlierRelease() {
+        return new Contender(RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL), false);
     }
 
     /** A new member that holds the lock. */
@@ -96,15 +112,35 @@ final class FailoverScene {
         return join().acquire(MAX_TTL);
     }
 
+    private record Term(LeaderElection election, long token) implements Claim {
+
+        @Override
+        public Map<Resource, Long> tokens() {
+            return Map.of(LEADERSHIP, token);
+        }
+
+        @Override
+        public boolean isValid() {
+            return election.fencingToken().orElse(0) == token;
+        }
+
+        @Override
+        public Duration remaining() {
+            return isValid() ? election.remaining() : Duration.ZERO;
+        }
+    }
+
     /** One member. It extends its lease for as long as it can. */
     final class Contender {
         private final ClientClock clock = new ClientClock(time, 1);
         private final List<ModelNode> links = new ArrayList<>();
+        private final List<String> heardOf = new ArrayList<>();
         private final String name = "m" + ++members;
         private final Redlock redlock;
+        private final LeaderElection election;
         private @Nullable Lease lease;
 
-        private Contender(RedlockOptionsBuilder builder) {
+        private Contender(RedlockOptionsBuilder builder, boolean comparesModes) {
             RedlockOptions options = builder.memberId(name).build();
             for (ModelGroup group : groups) {
                 ModelNode link = new ModelNode(time, clock, group.master().server());
@@ -112,10 +148,52 @@ final class FailoverScene {
 
                 links.add(link);
             }
+            if (comparesModes) {
+                routes.compareModes(group(0), links.get(0), clock, options);
+            }
             routes.follow(groups, links, clock, options);
             links.forEach(routes::checkEvictions);
             redlock = new Redlock(
                     links, options, new Environment(clock, clock, Runnable::run, random, () -> {}, Metrics.NONE));
+            election = redlock.election(LEADERSHIP.name(), new ElectionListener() {
+                @Override
+                public void gained(LeaderElection won) {
+                    referee.granted(new Term(won, term()), clock, name);
+                }
+
+                @Override
+                public void leaderChanged(LeaderElection observed, Optional<String> leader) {
+                    leader.ifPresent(heardOf::add);
+                }
+            });
+        }
+
+        Contender compete() {
+            election.start();
+            return this;
+        }
+
+        /** The fencing token of its term; 0 if it does not lead. */
+        long term() {
+            return election.fencingToken().orElse(0);
+        }
+
+        LeaderElection election() {
+            return election;
+        }
+
+        /** The leaders that its listener has been told of. */
+        List<String> heardOf() {
+            return heardOf;
+        }
+
+        Redlock engine() {
+            return redlock;
+        }
+
+        /** Asks the Sentinels or probes the address now. */
+        void checkMaster() {
+            link(0).route().checkSoon();
         }
 
         Contender acquire(Duration ttl) {

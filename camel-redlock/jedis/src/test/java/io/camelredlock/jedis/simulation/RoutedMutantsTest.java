@@ -6,7 +6,7 @@ import io.camelredlock.core.mutation.MutationTesting;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Each rule for replicated nodes, unused servers and evictions, broken once. A directed schedule must fail without it. */
+/** Each rule for replicated nodes, unused servers, evictions and kept terms, broken once. A directed schedule must fail without it. */
 class RoutedMutantsTest extends MutationTesting {
 
     private static final List<Mutation> REPLICATED = List.of(
@@ -229,8 +229,130 @@ class RoutedMutantsTest extends MutationTesting {
                     "0",
                     "AddressScheduleTest#restartedServerIsDatedFromItsStart"));
 
+    private static final List<Mutation> KEPT_TERMS = List.of(
+            new Mutation(
+                    "S-Y1 a clean grant needs no check",
+                    "Confirmations",
+                    "guardedEnd.isEmpty() && isSettled(shown)",
+                    "guardedEnd.isEmpty()",
+                    "KeptTermTest#rivalOnTheOldMasterNeedsACheckAfterItsWait(SENTINEL)"),
+            new Mutation(
+                    "S-Y1 a check from before the wait counts",
+                    "Confirmations",
+                    "began(check) - waitEndNanos >= 0",
+                    "true",
+                    "KeptTermTest#rivalOnTheOldMasterNeedsACheckAfterItsWait(ADDRESS)"),
+            new Mutation(
+                    "S-Y1 the wait leaves out the lag",
+                    "Confirmations",
+                    "+ of(shown).orElseThrow().lag().toNanos()",
+                    "",
+                    "KeptTermTest#rivalOutwaitsAStaleAddress"),
+            new Mutation(
+                    "S-Y1 an unreleased grant is settled at its end",
+                    "NodeHistory",
+                    "&& hadEnded(shown.unreleasedEndMillis(), shown.clock(), masterNanos)",
+                    "",
+                    "KeptTermTest#rivalOnTheOldMasterNeedsACheckAfterItsWait(SENTINEL)"),
+            new Mutation(
+                    "S-Y1 an unreleased grant is never settled",
+                    "NodeHistory",
+                    "endMillis <= sample.nodeMillis() - agoMillis",
+                    "false",
+                    "KeptTermTest#successorOfADeadLeaderWaitsOnlyTheLagAndIsNamedAfterIt"),
+            new Mutation(
+                    "S-Y1 new data is settled when it is clean",
+                    "NodeHistory",
+                    "&& predecessor.limit(judgeData(shown, masterNanos), masterNanos).isClean()",
+                    "",
+                    "KeptTermTest#endedWaitForNewDataIsNotSettledYet"),
+            new Mutation(
+                    "S-Y1 a long clock step is settled when it is clean",
+                    "NodeHistory",
+                    "!clock.hadLongStep(masterNanos)",
+                    "true",
+                    "KeptTermTest#endedWaitForALongClockStepIsNotSettledYet"),
+            new Mutation(
+                    "S-Y1 an unreleased end counts after a clock step",
+                    "NodeHistory",
+                    "&& !clock.hadStep(atNanos)",
+                    "",
+                    "KeptTermTest#unreleasedEndProvesNothingAfterAClockStep"),
+            new Mutation(
+                    "S-Y1 any clock step delays a new leader",
+                    "NodeHistory",
+                    "!clock.hadLongStep(masterNanos)",
+                    "!clock.hadStep(masterNanos)",
+                    "KeptTermTest#shortClockStepDelaysNoOrderlyChange"),
+            new Mutation(
+                    "S-Y1 an eviction is settled when it is clean",
+                    "NodeHistory",
+                    "evictedMillis == 0 ? 0 : evictedMillis + longestMillis",
+                    "0",
+                    "KeptTermTest#evictionBeforeTheFirstReplyIsNotSettledYet"),
+            new Mutation(
+                    "S-Y2 no term is kept",
+                    "LeadershipTerm",
+                    "lease.state().beginTerm();",
+                    "",
+                    "KeptTermTest#lockEndsWithTheFailOverThatALeaderOutlasts"),
+            new Mutation(
+                    "S-Y2 a waiting attempt keeps its key",
+                    "ExtensionRound",
+                    "lease.isTerm() &&",
+                    "",
+                    "KeptTermTest#waitingAttemptStartsOverOnTheNewMaster"),
+            new Mutation(
+                    "S-Y2 the counter is not raised again",
+                    "ExtensionRound",
+                    "hasMoved = true;",
+                    "",
+                    "KeptTermTest#keptTermRaisesACounterThatMissedItsMinting"),
+            new Mutation(
+                    "S-Y3 a term is kept beside any member",
+                    "ExtensionRound",
+                    "!obstacle.isEmpty()",
+                    "false",
+                    "KeptTermTest#termEndsBesideAnEarlierRelease(60000)"),
+            new Mutation(
+                    "S-Y3 a note is forgotten at once",
+                    "PeerModes",
+                    "if (modes.isEmpty()) {",
+                    "obstacle = \"\"; if (modes.isEmpty()) {",
+                    "KeptTermTest#termEndsBesideAnEarlierRelease(3500)"),
+            new Mutation(
+                    "S-Y4 an address needs no lag",
+                    "JedisNodes",
+                    "options.addressLag() == null",
+                    "false",
+                    "ConfirmedScopeTest#addressNeedsItsLag"),
+            new Mutation(
+                    "S-Y5 a lost replica is ignored",
+                    "AddressHistory",
+                    "hasLostReplicas && !lag.isZero()",
+                    "false",
+                    "KeptTermTest#rivalOutwaitsTheLeaderWhenTheAddressReturns(0)"),
+            new Mutation(
+                    "S-Y5 only the grant shows a lost replica",
+                    "TakeoverWait",
+                    ".compareTo(lag) > 0",
+                    ".compareTo(lag) > 1",
+                    "KeptTermTest#rivalOutwaitsTheLeaderWhenTheAddressReturns(2000)"),
+            new Mutation(
+                    "S-Y6 a member of another mode never checks",
+                    "PeerModes",
+                    "hasJoinedConfirmed |= isArrival && mayWait;",
+                    "",
+                    "KeptTermTest#guardedMemberThatStartsDuringTheFailOverChecksToo"),
+            new Mutation(
+                    "S-Y6 a member in classic waits too",
+                    "PeerModes",
+                    "own != Takeover.CLASSIC",
+                    "true",
+                    "KeptTermTest#classicMemberNeverWaits"));
+
     @Override
     protected Stream<Mutation> mutations() {
-        return Stream.concat(REPLICATED.stream(), EVICTING_OR_UNUSED.stream());
+        return Stream.of(REPLICATED, EVICTING_OR_UNUSED, KEPT_TERMS).flatMap(List::stream);
     }
 }

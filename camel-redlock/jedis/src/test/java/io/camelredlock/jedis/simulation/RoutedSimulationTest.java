@@ -27,6 +27,16 @@ class RoutedSimulationTest {
                     .containsAll(Stream.of(Figure.values())
                             .filter(Figure::needsRoutes)
                             .toList());
+            assertThat(schedules.figures(Takeover.CONFIRMED).occurred())
+                    .contains(
+                            Figure.TERMS_KEPT,
+                            Figure.EARLY_RETURN,
+                            Figure.OTHER_MODE_JOINED,
+                            Figure.CLOCK_STEPPED,
+                            Figure.KEY_EVICTED,
+                            Figure.FORCED_RELEASE,
+                            Figure.PROCESS_PAUSED,
+                            Figure.SENTINEL_RESTARTED);
         }
     }
 

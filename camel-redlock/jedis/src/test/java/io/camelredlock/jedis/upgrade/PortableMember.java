@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * A member that uses only the API of 0.1.0, so that it runs on every release. It answers each command on standard input with
  * one line, and reports to the {@link OwnershipLog} when it owns the lock {@code orders} or the leadership {@code reports}.
  *
- * <p>The arguments are {@code name=value}: nodes, and optionally previousNodes, clusterId, username, password, takeover, ttl and maxTtl
- * (milliseconds). With {@code ttl=default} the engine has its default options.
+ * <p>The arguments are {@code name=value}: nodes, and optionally previousNodes, clusterId, username, password, takeover, addressLag, ttl and maxTtl
+ * (milliseconds). With {@code ttl=default} the engine has its default times.
  */
 final class PortableMember {
 
@@ -91,20 +91,34 @@ final class PortableMember {
         Optional.ofNullable(settings.get("clusterId")).ifPresent(nodes::clusterId);
         Optional.ofNullable(settings.get("username")).ifPresent(nodes::username);
         Optional.ofNullable(settings.get("password")).ifPresent(nodes::password);
+        Optional.ofNullable(settings.get("addressLag"))
+                .map(Long::parseLong)
+                .ifPresent(millis -> setAddressLag(nodes, millis));
+        Takeover takeover = Takeover.valueOf(settings.getOrDefault("takeover", "GUARDED"));
         if ("default".equals(settings.get("ttl"))) {
-            return JedisRedlock.connect(nodes.build(), RedlockOptions.defaults());
+            return JedisRedlock.connect(
+                    nodes.build(), RedlockOptions.builder().takeover(takeover).build());
         }
         Duration ttl = Duration.ofMillis(Long.parseLong(settings.getOrDefault("ttl", "3000")));
         var options = RedlockOptions.builder()
                 .ttl(ttl)
                 .driftFactor(0.05)
                 .nodeTimeout(ttl.dividedBy(4))
-                .takeover(Takeover.valueOf(settings.getOrDefault("takeover", "GUARDED")));
+                .takeover(takeover);
         Optional.ofNullable(settings.get("maxTtl"))
                 .map(Long::parseLong)
                 .map(Duration::ofMillis)
                 .ifPresent(options::maxTtl);
         return JedisRedlock.connect(nodes.build(), options.build());
+    }
+
+    /** Release 0.1.0 lacks this option, so this class cannot name its method. */
+    private static void setAddressLag(JedisOptionsBuilder nodes, long millis) {
+        try {
+            JedisOptionsBuilder.class.getMethod("addressLag", Duration.class).invoke(nodes, Duration.ofMillis(millis));
+        } catch (ReflectiveOperationException missing) {
+            throw new IllegalArgumentException("this release has no addressLag", missing);
+        }
     }
 
     private Object answer(String[] words) throws InterruptedException {

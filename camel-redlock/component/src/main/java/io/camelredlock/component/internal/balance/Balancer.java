@@ -104,7 +104,7 @@ public final class Balancer {
         current.publish(new GroupEntry(situation.self(), ++version), now);
         if (wasRead && current.isRead()) {
             current.requests().ask(situation, current.namespaces());
-            if (NewHolders.mustWait(engine.redlock())) {
+            if (NewHolders.mayWait(engine.redlock())) {
                 planner.postpone(now); // a namespace that moved now would be without a leader until the wait ends
             }
             Planner.Step step = planner.next(situation, at -> elections.get(at).readiness(), now);

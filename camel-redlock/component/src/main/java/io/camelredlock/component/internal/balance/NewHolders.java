@@ -18,6 +18,14 @@ public final class NewHolders {
                 .isPresent();
     }
 
+    /** Also true while only a new leader would wait, to confirm its master with {@code takeover=confirmed}. */
+    static boolean mayWait(Redlock engine) {
+        return mustWait(engine)
+                || engine.takeoverDelay()
+                        .filter(wait -> wait.cause() == TakeoverCause.UNCONFIRMED_MASTER)
+                        .isPresent();
+    }
+
     /** Returns the wait with which every leadership begins, whenever it is won. It is zero in most deployments. */
     public static Duration permanentWait(Redlock engine) {
         return engine.takeoverDelay()

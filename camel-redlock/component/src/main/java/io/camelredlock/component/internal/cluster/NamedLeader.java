@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.cluster;
 
 import io.camelredlock.component.internal.balance.NewHolders;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.Takeover;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,9 +47,13 @@ final class NamedLeader {
                 >= NewHolders.permanentWait(engine).toNanos();
     }
 
-    /** With several nodes, a known leader can outlast the cause. */
+    /**
+     * With several nodes, a known leader can outlast the cause. So it can in {@code confirmed}, where the engine itself names a holder
+     * only after its wait.
+     */
     private boolean mustWait(String holder, Redlock engine) {
-        return NewHolders.mustWait(engine)
+        return engine.options().takeover() != Takeover.CONFIRMED
+                && NewHolders.mustWait(engine)
                 && (!holder.equals(named) || engine.nodes().size() == 1);
     }
 }

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverDelay;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,26 +15,50 @@ import java.util.Optional;
  * @param nodes the state of each node: {@code ok}, or the reason why it does not vote
  * @param takeoverWait the wait of a lock that is requested now, if any
  * @param takeoverPending how many callers gave up because such a wait was longer than their timeout
+ * @param failover whether a leader would keep its term if the only node failed over now; empty with several nodes and in {@code classic}
  */
 public record EngineState(
         String member,
         boolean quorum,
         Map<String, String> nodes,
         Optional<TakeoverDelay> takeoverWait,
-        long takeoverPending) {
+        long takeoverPending,
+        Optional<Failover> failover) {
+
+    /** {@code obstacle} names the option or the members that would end a leader's term; empty if nothing would. */
+    public record Failover(Optional<String> obstacle) {
+
+        Map<String, Object> asMap() {
+            Map<String, Object> map = new LinkedHashMap<>();
+            map.put("leaderSurvives", obstacle.isEmpty());
+            obstacle.ifPresent(why -> map.put("obstacle", why));
+            return map;
+        }
+
+        String describe() {
+            return obstacle.map(why -> "a leader would lose its term: " + SafeText.line(why))
+                    .orElse("a leader would keep its term");
+        }
+    }
 
     static EngineState of(Redlock redlock, long takeoverPending) {
         Map<String, String> nodes = new LinkedHashMap<>();
         for (NodeReport node : redlock.nodes()) {
             nodes.put(node.name(), node.condition() + (node.remark().isEmpty() ? "" : ", but " + node.remark()));
         }
+        boolean isConcerned = nodes.size() == 1 && redlock.options().takeover() != Takeover.CLASSIC;
         return new EngineState(
-                redlock.options().memberId(), redlock.hasQuorum(), nodes, redlock.takeoverDelay(), takeoverPending);
+                redlock.options().memberId(),
+                redlock.hasQuorum(),
+                nodes,
+                redlock.takeoverDelay(),
+                takeoverPending,
+                isConcerned ? Optional.of(new Failover(redlock.failoverObstacle())) : Optional.empty());
     }
 
     /** The state of an engine that is not open. */
     public static EngineState closed(String member) {
-        return new EngineState(member, false, Map.of(), Optional.empty(), 0);
+        return new EngineState(member, false, Map.of(), Optional.empty(), 0, Optional.empty());
     }
 
     /** The cause of the wait and the option that shortens it; empty if no wait is due. */
@@ -56,6 +81,7 @@ public record EngineState(
         map.put("nodes", nodes);
         takeoverWait.ifPresent(due -> map.put("takeoverWait", asMap(due)));
         map.put("takeoverPending", takeoverPending);
+        failover.ifPresent(outlook -> map.put("failover", outlook.asMap()));
         return map;
     }
 
@@ -74,6 +100,7 @@ public record EngineState(
                 "member " + SafeText.line(member) + (quorum ? ", quorum" : ", NO QUORUM") + owner + "\n");
         nodes.forEach((node, state) -> text.append("  node " + SafeText.line(node + ": " + state) + "\n"));
         takeoverWait.ifPresent(due -> text.append("  takeover wait: " + due.message() + "\n"));
+        failover.ifPresent(outlook -> text.append("  in a fail-over " + outlook.describe() + "\n"));
         if (takeoverPending > 0) {
             text.append("  attempts that gave up before a takeover wait: " + takeoverPending + "\n");
         }

@@ -12,6 +12,7 @@ import io.camelredlock.core.internal.takeover.GrantTrust;
 import io.camelredlock.core.internal.time.Alarm;
 import io.camelredlock.core.internal.time.PassedTime;
 import io.camelredlock.core.internal.time.Timers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,7 @@ final class TakeoverWait {
     private final Alarm next;
     private final Alarm timeout;
     private final CompletableFuture<Optional<List<Long>>> fences = new CompletableFuture<>();
+    private Duration lag = Duration.ZERO;
     private boolean timedOut;
     private boolean isAvoided;
 
@@ -69,6 +71,7 @@ final class TakeoverWait {
         }
         trust.delays().log(delay, trust.passedTime().notAhead());
         LOG.debug("{} granted. {}", caller.request().resources(), delay.message());
+        lag = trust.confirmations().lag(caller.request(), grants.votes());
         HeldLease lease = grants.keepAlive();
         lease.state().onEnd(loss -> caller.serial().run(this::giveUp));
         // A step that throws fails the caller, and so ends the wait here.
@@ -101,7 +104,7 @@ final class TakeoverWait {
             return;
         }
         Guard.whenDone(
-                lease.mint(),
+                lease.mint(this::isConfirmed),
                 (minted, failure) -> caller.serial().run(() -> {
                     if (failure == null && minted.isPresent()) {
                         fences.complete(minted);
@@ -109,6 +112,18 @@ final class TakeoverWait {
                         retry(lease);
                     }
                 }));
+    }
+
+    /**
+     * Whether the round may end the wait (S-Y1). If the server has lost its replicas meanwhile, the wait was too short, and the attempt
+     * starts over (S-Y5). Runs in the serial executor of the lease.
+     */
+    private boolean isConfirmed(Votes minted) {
+        if (trust.confirmations().lag(caller.request(), minted).compareTo(lag) > 0) {
+            caller.serial().run(this::giveUp);
+            return false;
+        }
+        return trust.confirmations().isCheckedSince(endNanos, caller.request(), minted);
     }
 
     /**
@@ -142,6 +157,9 @@ final class TakeoverWait {
     }
 
     private TakeoverDelay delay() {
+        if (nodes.quorum().isReachedBy(trust.rule().clean(granted))) {
+            return trust.confirmations().describe(Duration.ofNanos(leftNanos()));
+        }
         return trust.delays().describe(granted, endNanos, trust.passedTime().notAhead());
     }
 }

@@ -1,26 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.election;
 
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.acquire.AttemptResult;
+import io.camelredlock.core.internal.round.Confirmations;
+import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers the leader that a quorum named, until its keys can have expired. Any thread may read it. */
+/** Remembers the leader that a quorum named, until its keys can have expired. A holder that must first confirm its server (S-Y1) counts
+ * from the end of that wait. Any thread may read it. */
 public final class LeaderCache {
 
-    private record Sighting(String member, long sinceNanos, long untilNanos) {}
+    private record Sighting(String member, Votes votes, long sinceNanos, long untilNanos) {}
 
     private final Timers timers;
     private final RedlockOptions options;
+    private final Confirmations confirmations;
+    private final LeaseRequest request;
     private volatile @Nullable Sighting sighting;
 
-    public LeaderCache(Timers timers, RedlockOptions options) {
-        this.timers = timers;
-        this.options = options;
+    public LeaderCache(NodeGroup nodes, LeaseRequest request) {
+        this.timers = nodes.timers();
+        this.options = nodes.options();
+        this.confirmations = nodes.trust().confirmations();
+        this.request = request;
     }
 
     public Optional<String> get() {
@@ -33,7 +41,15 @@ public final class LeaderCache {
     }
 
     private Optional<Sighting> current() {
-        return Optional.ofNullable(sighting).filter(seen -> seen.untilNanos() - timers.now() > 0);
+        long now = timers.now();
+        return Optional.ofNullable(sighting)
+                .filter(seen -> now - seen.sinceNanos() >= 0 && seen.untilNanos() - now > 0);
+    }
+
+    /** How long the holder of the keys still waits before it leads. */
+    public long waitNanos() {
+        Sighting seen = sighting;
+        return seen == null ? 0 : Math.max(0, seen.sinceNanos() - timers.now());
     }
 
     public void clear() {
@@ -46,8 +62,13 @@ public final class LeaderCache {
         if (member != null && !member.isEmpty() && !member.equals(options.memberId())) {
             long now = timers.now();
             Sighting before = sighting;
-            long since = before != null && before.member().equals(member) ? before.sinceNanos() : now;
-            sighting = new Sighting(member, since, now + nanosLeft(result.votes(), member));
+            Votes votes = result.votes();
+            long since = before != null
+                            && before.member().equals(member)
+                            && !confirmations.mayBeNewTerm(request, before.votes(), votes)
+                    ? before.sinceNanos()
+                    : now + confirmations.holderWaitNanos(request, votes);
+            sighting = new Sighting(member, votes, since, now + nanosLeft(votes, member));
         } else if (result.isAnswered()) {
             sighting = null; // a quorum answered and named nobody
         }

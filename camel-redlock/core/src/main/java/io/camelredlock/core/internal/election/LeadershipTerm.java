@@ -4,6 +4,7 @@ package io.camelredlock.core.internal.election;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
@@ -30,9 +31,6 @@ public final class LeadershipTerm {
 
     /** A shorter term is extended before it is announced, because Camel starts a route with a delay of 1 s. */
     private static final Duration WORTH_ANNOUNCING = Duration.ofMillis(1500);
-
-    private static final Loss MARGIN_PASSED =
-            Losses.of(Loss.Reason.EXPIRED, "no extension reached a quorum before the step-down margin");
 
     private final RedlockOptions options;
     private final HeldLease lease;
@@ -62,6 +60,7 @@ public final class LeadershipTerm {
 
     /** Starts the term, and calls {@code whenWon} once enough time is left to announce it. */
     public void begin(Consumer<LeadershipTerm> whenWon) {
+        lease.state().beginTerm();
         lease.state().onEnd(loss -> serial.run(() -> end(loss)));
         lease.state().beforeMove(this::remainingNanos);
         armStepDown();
@@ -181,8 +180,19 @@ public final class LeadershipTerm {
             armStepDown(); // it was extended meanwhile
         } else {
             Loss loss = lease.state().loss();
-            end(loss == null ? MARGIN_PASSED : loss);
+            end(loss == null ? marginPassed() : loss);
         }
+    }
+
+    private Loss marginPassed() {
+        String detail = "no extension reached a quorum before the step-down margin";
+        if (options.takeover() == Takeover.CONFIRMED) {
+            Duration left = options.ttl().minus(options.extendPeriod()).minus(options.stepDownMargin());
+            detail +=
+                    ". To keep its term through a fail-over, a leader must reach the new master within ttl - extendPeriod -"
+                            + " stepDownMargin, which is " + left.toMillis() + " ms";
+        }
+        return Losses.of(Loss.Reason.EXPIRED, detail);
     }
 
     /** Ends the term and lets the lease expire, because work may still be running. */

@@ -2,6 +2,7 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.config.Quorum;
@@ -16,6 +17,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One extension of one lease (S-E1, S-E2). It asks every node that has the keys, counts those that were full at its start, and
@@ -40,6 +43,8 @@ final class ExtensionRound implements Round.Handler {
         }
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(ExtensionRound.class);
+
     private final NodeGroup nodes;
     private final NodeTrust trust;
     private final LeaseState lease;
@@ -51,6 +56,7 @@ final class ExtensionRound implements Round.Handler {
     private final ExtensionVerdict counting;
     private ExtensionVerdict.Verdict verdict = ExtensionVerdict.Verdict.UNKNOWN;
     private long deadline;
+    private boolean hasMoved;
     private @Nullable List<Long> floors; // null in a round that mints
 
     /** {@code repair} runs when all votes of a successful round have arrived or timed out. */
@@ -82,7 +88,26 @@ final class ExtensionRound implements Round.Handler {
 
     @Override
     public Vote judged(int node, Vote vote) {
+        if (lease.isTerm() && vote.kind() == Vote.Kind.GRANTED && !copies.isSameData(node, trust.incarnation(vote))) {
+            trust.confirmations().of(lease.request(), vote).ifPresent(check -> keepTerm(node, vote, check.obstacle()));
+        }
         return copies.judged(node, vote, trust.incarnation(vote));
+    }
+
+    /** A leader goes on with the key that another server has just extended (S-Y2), unless a member may not expect that (S-Y3). */
+    private void keepTerm(int node, Vote grant, String obstacle) {
+        Resource leadership = lease.request().resources().get(0);
+        if (!obstacle.isEmpty()) {
+            LOG.warn(
+                    "Node {} failed over or restarted, and this member cannot keep the {}: {}",
+                    grant.node(),
+                    leadership,
+                    obstacle);
+        } else if (lease.isValid()) {
+            copies.moved(node, trust.incarnation(grant));
+            hasMoved = true;
+            LOG.info("Node {} failed over or restarted, and this member keeps the {}", grant.node(), leadership);
+        }
     }
 
     @Override
@@ -127,7 +152,8 @@ final class ExtensionRound implements Round.Handler {
     public void settled(Votes votes) {
         round.withdrawUnwritten(); // or retries would pile up behind them until every lease is lost
         if (floors != null) {
-            copies.raised(votes.granted(), floors);
+            // A promoted replica may have missed the last minting, and a renewal does not raise its counter (S-F5).
+            copies.raised(hasMoved ? new BitSet() : votes.granted(), floors);
         }
         if (verdict == ExtensionVerdict.Verdict.EXTENDED && !lease.hasEnded()) {
             votes.each(Vote.Kind.LOST, (vote, node) -> copies.missing(node));

@@ -19,6 +19,7 @@ import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.FencingAgreement;
 import io.camelredlock.core.internal.round.FencingRound;
 import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.Votes;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,11 +86,13 @@ public final class HeldLease implements Lease {
         serial.run(state::watchDeadline);
     }
 
-    /** Extends and mints new fencing tokens (S-F6); empty if no quorum agrees on them. */
-    public CompletableFuture<Optional<List<Long>>> mint() {
+    /** Extends and mints new fencing tokens (S-F6); empty if no quorum agrees on them, or the votes are not confirmed. */
+    public CompletableFuture<Optional<List<Long>>> mint(Predicate<Votes> isConfirmed) {
         // Inside the serial executor, submit only queues the round. So raise is attached in time, and runs there too.
-        return serial.compose(
-                () -> extender.submit(Verb.MINT, null, minted -> minted).thenCompose(this::raise));
+        return serial.compose(() -> extender.submit(Verb.MINT, null, minted -> minted)
+                .thenCompose(minted -> isConfirmed.test(minted.votes())
+                        ? raise(minted)
+                        : CompletableFuture.completedFuture(Optional.empty())));
     }
 
     private CompletableFuture<Optional<List<Long>>> raise(ExtensionRound.Result minted) {

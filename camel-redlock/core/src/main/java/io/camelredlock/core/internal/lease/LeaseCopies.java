@@ -94,7 +94,7 @@ public final class LeaseCopies {
     }
 
     /** Whether the node still has the data set that got the keys. A marker that was added since does not change it. */
-    private boolean isSameData(int node, Incarnation incarnation) {
+    boolean isSameData(int node, Incarnation incarnation) {
         if (incarnations[node].equals(incarnation)) {
             return true; // A store with every vote would keep the garbage collector busy.
         }
@@ -103,6 +103,11 @@ public final class LeaseCopies {
         }
         incarnations[node] = incarnation;
         return true;
+    }
+
+    /** Lets the keys count on another data set, which has just extended them (S-Y2). */
+    void moved(int node, Incarnation shown) {
+        incarnations[node] = shown;
     }
 
     /** A node whose data set has changed has lost the keys, even if it shows them again (S-H). */

@@ -44,6 +44,7 @@ public final class LeaseState {
     private volatile long startNanos;
     private volatile long deadline;
     private volatile boolean reachedMaxHold;
+    private volatile boolean isTerm;
     private volatile Runnable beforeMove = () -> {};
 
     /** The grant of a quorum. */
@@ -85,6 +86,15 @@ public final class LeaseState {
     void start(List<Long> minted) {
         fences = minted;
         startNanos = timers.nowNotAhead();
+    }
+
+    /** Records that a leader has the lease. A term is never handed over, so it may outlast a fail-over (S-Y2). */
+    public void beginTerm() {
+        isTerm = true;
+    }
+
+    boolean isTerm() {
+        return isTerm;
     }
 
     public Duration age() {

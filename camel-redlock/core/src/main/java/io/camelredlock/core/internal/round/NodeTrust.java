@@ -32,6 +32,7 @@ public final class NodeTrust {
     private final NodeClocks clocks;
     private final NodeHistories histories;
     private final Mandates mandates;
+    private final Confirmations confirmations;
     private final FencingProposals proposals;
     private final Validity usualValidity;
 
@@ -45,6 +46,7 @@ public final class NodeTrust {
         this.clocks = new NodeClocks(quorum, slackMillis, time);
         this.histories = new NodeHistories(lists.all(), options, time, clocks, rule);
         this.mandates = new Mandates(quorum, options, ticker);
+        this.confirmations = new Confirmations(histories, rule, time);
         this.proposals = new FencingProposals(clocks, time, slackMillis);
         this.usualValidity = new Validity(options.ttl(), Margins.drift(options, options.ttl()));
     }
@@ -59,6 +61,10 @@ public final class NodeTrust {
 
     public Mandates mandates() {
         return mandates;
+    }
+
+    public Confirmations confirmations() {
+        return confirmations;
     }
 
     /** The clock that measures takeover waits. */

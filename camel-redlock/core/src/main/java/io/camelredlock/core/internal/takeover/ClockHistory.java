@@ -34,6 +34,7 @@ final class ClockHistory {
     private ClockRise riseSinceStep;
     private GrantTrust afterGap = GrantTrust.CLEAN;
     private GrantTrust afterStep = GrantTrust.CLEAN;
+    private GrantTrust afterLongStep = GrantTrust.CLEAN;
 
     ClockHistory(RedlockOptions options, ClockLog log) {
         this.windowNanos = options.longestHold().toNanos();
@@ -53,6 +54,9 @@ final class ClockHistory {
         long stepNanos = last.nodeMillis() == 0 ? 0 : ClockSamples.leastStepNanos(last, sample);
         if (Math.abs(stepNanos) > toleranceNanos) {
             afterStep = GrantTrust.cleanFrom(endNanos, TakeoverCause.CLOCK_STEP, STEPPED);
+            if (stepNanos > LONGEST_RISE_NANOS - rise.nanos()) {
+                afterLongStep = afterStep;
+            }
             riseSinceStep = rise.cleared();
             log.stepped(stepNanos, sample.receivedNanos());
         }
@@ -78,6 +82,16 @@ final class ClockHistory {
     /** Whether the clock went unsampled within the longest hold. It may then have stepped back and forward again, by any amount. */
     boolean hadGap(long nowNanos) {
         return !afterGap.at(nowNanos).isClean();
+    }
+
+    /** Whether the clock has stepped since the longest hold before this time. */
+    boolean hadStep(long nanos) {
+        return !afterStep.at(nanos).isClean();
+    }
+
+    /** The same for a step that may have expired meta hashes. */
+    boolean hadLongStep(long nanos) {
+        return !afterLongStep.at(nanos).isClean();
     }
 
     /** Judges a grant by the end of the latest unreleased grant before it: see {@link Evidence#unreleasedEndMillis}. */

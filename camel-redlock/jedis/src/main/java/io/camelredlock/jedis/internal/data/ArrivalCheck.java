@@ -111,6 +111,10 @@ final class ArrivalCheck {
         return history.predecessorLag(followsAnother);
     }
 
+    Duration confirmationLag(boolean hasLostReplicas) {
+        return history.confirmationLag(hasLostReplicas);
+    }
+
     private long idleMillis(NodeConnection connection) {
         connection.sendCommand(scripts.readLastUse());
         connection.flush();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.data;
 
+import io.camelredlock.jedis.internal.connection.ErrorReply;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
 import io.camelredlock.jedis.internal.connection.ProblemLog;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -43,8 +45,10 @@ public final class PeerSettings {
     private final List<String> accepted = new ArrayList<>();
     private final boolean isWanted;
     private final long periodNanos;
+    private final PeerModes modes;
     private long nextNanos;
     private boolean isBegun;
+    private boolean isArrival;
     private volatile String differences = "";
 
     public PeerSettings(NodeSettings settings, AcceptedFingerprints fingerprints, ProblemLog log) {
@@ -62,6 +66,11 @@ public final class PeerSettings {
         }
         this.isWanted = !settings.jedis().proxy();
         this.periodNanos = Math.max(settings.engine().maxTtl().toNanos() / 2, SHORTEST_PERIOD.toNanos());
+        this.modes = new PeerModes(settings.engine().takeover(), Duration.ofNanos(REMEMBERED_PERIODS * periodNanos));
+    }
+
+    public PeerModes modes() {
+        return modes;
     }
 
     /** How the members differ; empty if they agree. */
@@ -75,6 +84,7 @@ public final class PeerSettings {
 
     /** Members must know of each other before their first command, which may replace the fingerprint or depend on it (S-N5). */
     public void compareBeforeVoting(NodeConnection connection, long nowNanos) {
+        isArrival = true;
         if (isWanted && !compare(connection, nowNanos)) {
             isBegun = false; // The regular check repeats it and reports the refusal.
         }
@@ -92,9 +102,13 @@ public final class PeerSettings {
         Object reply = connection.read();
         List<String> all = ScriptReply.of(reply).rest().lines().toList();
         fingerprints.allowReplacing(!all.isEmpty() && all.stream().noneMatch(note -> note.startsWith(TAKEOVER)));
-        List<String> others = all.stream()
-                .map(note -> note.replace(MIXED, ""))
-                .distinct()
+        List<String> notes =
+                all.stream().map(note -> note.replace(MIXED, "")).distinct().toList();
+        if (isArrival || !isRefusedByRole(reply)) {
+            modes.saw(values(TAKEOVER, notes), isArrival, nowNanos);
+        }
+        isArrival &= notes.isEmpty();
+        List<String> others = notes.stream()
                 .filter(note -> !ours.contains(note) && !accepted.contains(note))
                 .toList();
         String takeovers =
@@ -114,19 +128,25 @@ public final class PeerSettings {
         return !(reply instanceof JedisDataException);
     }
 
+    /** A master that has just been demoted refuses the exchange. That must not cost its leader the term, and the next master is asked first. */
+    private static boolean isRefusedByRole(@Nullable Object reply) {
+        return reply instanceof JedisDataException error && ErrorReply.of(error).concerns() == ErrorReply.Concern.ROLE;
+    }
+
     private String difference(String about, List<String> others, String advice) {
-        String elsewhere = values(about, others);
+        String elsewhere = String.join(" and ", values(about, others));
         return elsewhere.isEmpty()
                 ? ""
-                : "its clients differ in " + about.strip() + ": here " + values(about, ours) + ", elsewhere "
+                : "its clients differ in " + about.strip() + ": here " + String.join(" and ", values(about, ours))
+                        + ", elsewhere "
                         + elsewhere + "; " + advice
                         + ". If the others belong to another application, give this one its own keyPrefix";
     }
 
-    private static String values(String about, List<String> notes) {
+    private static List<String> values(String about, List<String> notes) {
         return notes.stream()
                 .filter(note -> note.startsWith(about))
                 .map(note -> note.substring(about.length()))
-                .collect(Collectors.joining(" and "));
+                .toList();
     }
 }

@@ -38,6 +38,7 @@ final class ServerMonitor {
         this.pipeline = new Pipeline(connection, parts.scripts(), data, parts.callbacks());
         this.authenticatedNanos = parts.now();
         data.follow(binding);
+        data.confirmBy(parts.peers().modes());
     }
 
     /** Opens the connection and inspects the server. */

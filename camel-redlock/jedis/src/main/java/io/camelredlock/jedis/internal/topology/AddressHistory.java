@@ -106,6 +106,18 @@ public final class AddressHistory {
         return lag.isZero() ? lag : lag.plus(probeValidity);
     }
 
+    /**
+     * For how long a leader may hold its term on another server although a check finds this one (S-Y1). A master that has lost its
+     * replicas may have been replaced by one, and the address may have returned since (S-Y5). The member then waits until it would have
+     * noticed a move, and again until a leader on the replica has noticed the return and its lease has ended.
+     */
+    public Duration confirmationLag(boolean hasLostReplicas) {
+        Duration lag = lag(true);
+        return hasLostReplicas && !lag.isZero()
+                ? predecessorLag(true).multipliedBy(2).plusMillis(longestHoldMillis)
+                : lag;
+    }
+
     /** This member has left the server before, and no other member has marked the return since. */
     private boolean wasLeft(Arrival server) {
         String before = left.get(server.runId());

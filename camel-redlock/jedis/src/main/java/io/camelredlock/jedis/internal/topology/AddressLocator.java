@@ -3,6 +3,7 @@ package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Follows one address, which may move from server to server (S-D). */
 public final class AddressLocator implements MasterLocator {
@@ -43,6 +44,16 @@ public final class AddressLocator implements MasterLocator {
             @Override
             public boolean isValid() {
                 return watch.isValid();
+            }
+
+            @Override
+            public OptionalLong checkedNanos() {
+                return watch.checkedNanos();
+            }
+
+            @Override
+            public void checkSoon() {
+                watch.hurry();
             }
 
             @Override

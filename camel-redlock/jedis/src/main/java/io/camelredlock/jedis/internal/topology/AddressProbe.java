@@ -9,6 +9,7 @@ import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +97,14 @@ final class AddressProbe {
                 prober.start();
             }
             return isValid;
+        }
+
+        OptionalLong checkedNanos() {
+            return schedule.checkedNanos();
+        }
+
+        void hurry() {
+            schedule.hurry(settings.now());
         }
 
         long confirmedNanos() {

@@ -46,6 +46,14 @@ public interface MasterLocator {
             return OptionalLong.empty();
         }
 
+        /** The start of the latest check that found this master; empty if its address never moves (S-Y1). */
+        default OptionalLong checkedNanos() {
+            return askedNanos();
+        }
+
+        /** Brings the next check forward. */
+        default void checkSoon() {}
+
         /** The masters that this member has found behind a plain address (S-D4); empty with witnesses. */
         default Optional<AddressHistory> history() {
             return Optional.empty();

@@ -6,6 +6,7 @@ import io.camelredlock.core.Takeover;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,5 +75,15 @@ public final class ProbeSchedule {
     /** The start of the latest connection or probe that reached the server. */
     public long confirmedNanos() {
         return confirmedNanos;
+    }
+
+    /** The same, but empty if the address never moves and so needs no check (S-Y1). */
+    public OptionalLong checkedNanos() {
+        return neverMoves ? OptionalLong.empty() : OptionalLong.of(confirmedNanos);
+    }
+
+    /** Makes a probe due now. */
+    public void hurry(long nowNanos) {
+        dueNanos = nowNanos;
     }
 }

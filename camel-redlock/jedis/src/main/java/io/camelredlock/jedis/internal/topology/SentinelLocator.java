@@ -92,6 +92,19 @@ public final class SentinelLocator extends WitnessedLocator {
         }
 
         @Override
+        public OptionalLong checkedNanos() {
+            long asked = named.askedNanos().orElseThrow();
+            long probed = watch.checkedNanos().orElse(asked);
+            return OptionalLong.of(probed - asked < 0 ? probed : asked);
+        }
+
+        @Override
+        public void checkSoon() {
+            refresh();
+            watch.hurry();
+        }
+
+        @Override
         public String explain(String cause) {
             return named.explain(cause);
         }

@@ -17,6 +17,7 @@ import io.camelredlock.jedis.JedisRedlock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -110,6 +111,10 @@ final class Members implements AutoCloseable, Metrics {
 
     Redlock engine(int index) {
         return engines.get(index);
+    }
+
+    Optional<String> leaderSeenBy(int candidate) {
+        return elections.get(candidate).leader();
     }
 
     /** The fencing tokens of the members that lead now. */

@@ -28,6 +28,11 @@ public final class ShippedRoutes implements Routes {
     }
 
     @Override
+    public void compareModes(ModelGroup group, ModelNode link, ClientClock clock, RedlockOptions options) {
+        link.confirmBy(new SimulatedModes(group, link, clock, options));
+    }
+
+    @Override
     public void checkEvictions(ModelNode link) {
         link.inspect(new SimulatedEvictions());
     }

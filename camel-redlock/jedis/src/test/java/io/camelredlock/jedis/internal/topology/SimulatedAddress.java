@@ -42,7 +42,11 @@ final class SimulatedAddress implements ModelRoute {
         this.link = link;
         this.clock = clock;
         this.options = options;
-        this.addressLag = group.kind() == ModelGroup.Kind.ADDRESS ? ModelGroup.ADDRESS_LAG : null;
+        this.addressLag = switch (group.kind()) {
+            case ADDRESS -> ModelGroup.ADDRESS_LAG;
+            case NEVER_MOVES -> Duration.ZERO;
+            default -> null;
+        };
         this.history = new AddressHistory(addressLag, options);
     }
 
@@ -155,6 +159,22 @@ final class SimulatedAddress implements ModelRoute {
     @Override
     public void redirected(String code) {
         lookUp().filter(found -> !found.isReplica()).ifPresent(this::connect);
+    }
+
+    @Override
+    public OptionalLong checkedNanos() {
+        return Objects.requireNonNull(probes).checkedNanos();
+    }
+
+    @Override
+    public void checkSoon() {
+        Objects.requireNonNull(probes).hurry(clock.nanos());
+        tick();
+    }
+
+    @Override
+    public Duration confirmationLag(ModelServer server) {
+        return history.confirmationLag(group.missesReplica(server));
     }
 
     @Override

@@ -131,6 +131,16 @@ abstract class SimulatedWitnesses {
         }
 
         @Override
+        public OptionalLong checkedNanos() {
+            return OptionalLong.of(majority.term().orElseThrow().askedNanos());
+        }
+
+        @Override
+        public void checkSoon() {
+            ask();
+        }
+
+        @Override
         public void delayAnswers(IntToLongFunction nanosByWitness) {
             delays = nanosByWitness;
         }

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+import java.time.Duration;
+
+/**
+ * The latest check that the answering server is still the master (S-Y1). Immutable.
+ *
+ * @param checkedNanos the engine's ticker when that check began
+ * @param lag for how long after a fail-over a check may still find the replaced master
+ * @param obstacle why a leader must not keep its term on another server (S-Y3), in words an operator can act on; empty if it may
+ */
+public record Confirmation(long checkedNanos, Duration lag, String obstacle) {}

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.round;
+
+import io.camelredlock.core.Confirmation;
+import io.camelredlock.core.Evidence;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.TakeoverCause;
+import io.camelredlock.core.TakeoverDelay;
+import io.camelredlock.core.Vote;
+import io.camelredlock.core.internal.takeover.GrantTrust;
+import io.camelredlock.core.internal.takeover.NodeHistories;
+import io.camelredlock.core.internal.takeover.TakeoverRule;
+import io.camelredlock.core.internal.time.PassedTime;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules that let a leader outlast a fail-over of its only node (S-Y). Thread-safe.
+ *
+ * <p>The promoted replica has the leader's key, so the leader goes on extending it there. The old master may still be writable: the key
+ * expires on it, and a member that has not noticed the fail-over can take it. That member follows a leader that did not release, so it
+ * first checks that its server is still the master. The leader moves before its lease ends, and the check comes after that end. Either
+ * the leader has not moved, or the check finds the fail-over.
+ *
+ * <p>The node dates the checks, and reports them as a {@link Confirmation} with each reply. Without one, these rules change nothing.
+ */
+public final class Confirmations {
+
+    /** The rules cover one node. With several, a quorum carries a leader through the fail-over of one. */
+    private static final int NODE = 0;
+
+    private final NodeHistories histories;
+    private final TakeoverRule rule;
+    private final PassedTime time;
+
+    /** Until a check after this instant, a leadership that this member had to wait for may make its next leader wait too. */
+    private volatile OptionalLong unsettledUntil = OptionalLong.empty();
+
+    Confirmations(NodeHistories histories, TakeoverRule rule, PassedTime time) {
+        this.histories = histories;
+        this.rule = rule;
+        this.time = time;
+    }
+
+    /** The confirmation that comes with a vote on a leadership. Locks have none, because they end with the fail-over. */
+    public Optional<Confirmation> of(LeaseRequest request, @Nullable Vote vote) {
+        Optional<Confirmation> check =
+                vote == null ? Optional.empty() : of(vote.answer().evidence());
+        return check.isPresent() && isLeadership(request) ? check : Optional.empty();
+    }
+
+    private Optional<Confirmation> of(Evidence shown) {
+        return rule.quorum().nodes() == 1 ? shown.mandate().confirmation() : Optional.empty();
+    }
+
+    private static boolean isLeadership(LeaseRequest request) {
+        return request.resources().stream().anyMatch(resource -> resource.space() == Resource.Space.LEADERSHIP);
+    }
+
+    /** Lengthens the takeover wait of a new leader, or begins one, so that a check after it finds any earlier fail-over (S-Y1). */
+    public OptionalLong waitEnd(LeaseRequest request, Votes votes, OptionalLong guardedEnd) {
+        Vote grant = votes.of(NODE);
+        if (grant == null
+                || grant.kind() != Vote.Kind.GRANTED
+                || of(request, grant).isEmpty()) {
+            return guardedEnd;
+        }
+        OptionalLong end = lengthen(guardedEnd, time.of(grant.answer().evidence()));
+        end.ifPresent(nanos -> unsettledUntil = OptionalLong.of(nanos + rule.waitNanos()));
+        return end;
+    }
+
+    private OptionalLong lengthen(OptionalLong guardedEnd, Evidence shown) {
+        if (guardedEnd.isEmpty() && isSettled(shown)) {
+            return guardedEnd;
+        }
+        return OptionalLong.of(guardedEnd.orElseGet(time::notBehind)
+                + of(shown).orElseThrow().lag().toNanos());
+    }
+
+    private boolean isSettled(Evidence shown) {
+        Confirmation check = of(shown).orElseThrow();
+        long masterNanos = began(check) - check.lag().toNanos();
+        return histories.isSettled(NODE, shown, masterNanos);
+    }
+
+    /** Whether the round that ends a wait may count, because a check has begun since the end of the wait (S-Y1). */
+    public boolean isCheckedSince(long waitEndNanos, LeaseRequest request, Votes minted) {
+        return of(request, minted.of(NODE))
+                .map(check -> began(check) - waitEndNanos >= 0)
+                .orElse(true);
+    }
+
+    /** The lag that these votes report; zero without a confirmation. */
+    public Duration lag(LeaseRequest request, Votes votes) {
+        return of(request, votes.of(NODE)).map(Confirmation::lag).orElse(Duration.ZERO);
+    }
+
+    /** When the check began, or a little earlier, on the clock of the waits. */
+    private long began(Confirmation check) {
+        return check.checkedNanos() - time.ticker().doubtfulNanos();
+    }
+
+    /** How long the holder that these votes name still has to wait, if it has only just taken the key. */
+    public long holderWaitNanos(LeaseRequest request, Votes votes) {
+        Vote held = votes.of(NODE);
+        if (held == null || of(request, held).isEmpty()) {
+            return 0;
+        }
+        long nowNanos = time.notBehind();
+        GrantTrust[] trust = {histories.judge(NODE, held.answer())};
+        OptionalLong end = lengthen(
+                rule.waitEnd(trust, () -> nowNanos), time.of(held.answer().evidence()));
+        return Math.max(0, end.orElse(nowNanos) - nowNanos);
+    }
+
+    /** Whether the member that both votes name may have lost the key in between, and taken it again. A fail-over alone keeps the key. */
+    public boolean mayBeNewTerm(LeaseRequest request, Votes earlier, Votes later) {
+        Vote before = earlier.of(NODE);
+        Vote held = later.of(NODE);
+        if (before == null || held == null || of(request, held).isEmpty()) {
+            return false;
+        }
+        TakeoverCause cause = histories.judge(NODE, held.answer()).cause();
+        return cause == TakeoverCause.RESTART
+                || cause == TakeoverCause.FLUSH
+                || before.answer().evidence().unreleasedEndMillis()
+                        != held.answer().evidence().unreleasedEndMillis();
+    }
+
+    /** The wait of a leader that follows an orderly stop now, beyond the wait of every lock. */
+    public Optional<TakeoverDelay> delay() {
+        Evidence last = histories.last(NODE);
+        OptionalLong until = unsettledUntil;
+        return of(last).filter(
+                        check -> !check.lag().isZero() && histories.voting().get(NODE))
+                .filter(check -> (until.isPresent() && began(check) - until.getAsLong() < 0)
+                        || !isSettled(last.withUnreleasedEnd(0)))
+                .map(check -> describe(check.lag()));
+    }
+
+    /** Describes a wait that only S-Y1 causes. */
+    public TakeoverDelay describe(Duration left) {
+        String remedy = left.isZero()
+                ? "A new leader first checks that its server is still the master."
+                : "A new leader waits " + left.toMillis() + " ms and then checks that its server is still the master."
+                        + " To shorten such waits, lower addressLag and keep a replica connected.";
+        String message = "Node " + histories.report().get(NODE).name()
+                + ": an earlier leader may have kept its term on another server. " + remedy;
+        return new TakeoverDelay(TakeoverCause.UNCONFIRMED_MASTER, left, false, message);
+    }
+
+    /** Why a leader would lose its term if the node failed over now; empty if it would keep it. */
+    public String obstacle() {
+        if (!histories.voting().get(NODE)) {
+            return "the node does not vote";
+        }
+        return of(histories.last(NODE)).map(Confirmation::obstacle).orElse("the node does not confirm its master");
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.data;
+
+import io.camelredlock.core.Confirmation;
+import io.camelredlock.core.Takeover;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides from the takeover modes in the members' notes whether a leader may keep its term (S-Y3), and whether a member of another mode
+ * must expect that (S-Y6). Does no I/O. Used by the node's thread.
+ */
+public final class PeerModes {
+
+    private static final String CONFIRMED = "confirmed";
+
+    private final boolean keepsTerms;
+    private final boolean mayWait;
+    private final long memoryNanos;
+    private String obstacle = "";
+    private long obstacleNanos;
+    private boolean hasJoinedConfirmed;
+    private long confirmedNanos;
+
+    /** A promoted replica may lack the latest notes, so the member remembers each for as long as a node keeps it. */
+    public PeerModes(Takeover own, Duration lifeOfANote) {
+        this.keepsTerms = own == Takeover.CONFIRMED;
+        this.mayWait = own != Takeover.CLASSIC;
+        this.memoryNanos = lifeOfANote.toNanos();
+    }
+
+    /**
+     * Records what the notes show now.
+     *
+     * @param modes those of all members, including this one; empty if the node refused to show them
+     * @param isArrival whether this member has just connected, so that the others may not know of it yet
+     */
+    public void saw(List<String> modes, boolean isArrival, long nowNanos) {
+        List<String> others =
+                modes.stream().filter(mode -> !mode.equals(CONFIRMED)).toList();
+        if (modes.isEmpty()) {
+            hinder(
+                    "Redis refused to show the takeover modes of the other members; it must accept writes, and this member's user needs zadd, zrange and zremrangebyscore",
+                    nowNanos);
+        } else if (!others.isEmpty()) {
+            hinder(
+                    "a member uses takeover=" + String.join(" or ", others)
+                            + ", or did a moment ago; set takeover=confirmed on all members",
+                    nowNanos);
+        }
+        if (modes.contains(CONFIRMED)) {
+            hasJoinedConfirmed |= isArrival && mayWait;
+            confirmedNanos = nowNanos;
+        }
+    }
+
+    private void hinder(String why, long nowNanos) {
+        obstacle = why;
+        obstacleNanos = nowNanos;
+    }
+
+    /** Whether {@link #confirm} can return anything. Every reply asks, so this is cheap. */
+    public boolean mayConfirm() {
+        return keepsTerms || hasJoinedConfirmed;
+    }
+
+    /** The confirmation for a reply, unless this member has another mode and no leader can have kept its term lately. */
+    public Optional<Confirmation> confirm(long checkedNanos, Duration lag, long nowNanos) {
+        if (keepsTerms) {
+            return Optional.of(
+                    new Confirmation(checkedNanos, lag, nowNanos - obstacleNanos > memoryNanos ? "" : obstacle));
+        }
+        boolean isBesideConfirmed = hasJoinedConfirmed && nowNanos - confirmedNanos <= memoryNanos + lag.toNanos();
+        return isBesideConfirmed
+                ? Optional.of(new Confirmation(checkedNanos, lag, "this member does not use takeover=confirmed"))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.topology;
+
+import io.camelredlock.core.Confirmation;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.model.ClientClock;
+import io.camelredlock.core.model.Confirming;
+import io.camelredlock.core.model.ModelGroup;
+import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.model.ModelTraces;
+import io.camelredlock.jedis.internal.data.PeerModes;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Feeds {@link PeerModes} with the notes on the server that a client uses (S-Y3, S-Y6). */
+final class SimulatedModes implements Confirming {
+
+    private final ModelGroup group;
+    private final ModelNode link;
+    private final ClientClock clock;
+    private final RedlockOptions options;
+    private final Duration life;
+    private final PeerModes modes;
+    private int notedOn = -1;
+    private long notedNanos;
+
+    SimulatedModes(ModelGroup group, ModelNode link, ClientClock clock, RedlockOptions options) {
+        this.group = group;
+        this.link = link;
+        this.clock = clock;
+        this.options = options;
+        this.life = options.maxTtl().multipliedBy(3);
+        this.modes = new PeerModes(options.takeover(), life);
+    }
+
+    @Override
+    public void beforeSending(int connection) {
+        long silentNanos = clock.nanos() - notedNanos;
+        // A real connection does not outlast a silence of maxTtl (S-D2, S-M8).
+        boolean isArrival =
+                connection != notedOn || silentNanos > options.maxTtl().toNanos();
+        if (!link.server().isReplica()
+                && (isArrival || silentNanos > options.maxTtl().toNanos() / 2)) {
+            notedOn = connection;
+            notedNanos = clock.nanos();
+            ModelTraces notes = group.traces(link.server());
+            notes.noteMode(options.takeover().name().toLowerCase(Locale.ROOT), life);
+            modes.saw(notes.modes(), isArrival, notedNanos);
+        }
+    }
+
+    @Override
+    public Optional<Confirmation> confirm(long checkedNanos, Duration lag, long sentNanos) {
+        return modes.confirm(checkedNanos, lag, sentNanos);
+    }
+}

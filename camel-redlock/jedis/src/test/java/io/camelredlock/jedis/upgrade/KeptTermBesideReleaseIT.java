@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.upgrade;
+
+import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.jedis.internal.topology.Scenarios;
+import io.camelredlock.testkit.FaultProxy;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** A member of an earlier release does not check its server, so beside it a fail-over ends the term of a leader (S-Y3). */
+@Tag("slow")
+@Tag("scenario")
+final class KeptTermBesideReleaseIT {
+
+    /** Each member has its own view of the address, and the default cluster id would differ with it. */
+    private static final String SETTINGS = "ttl=default clusterId=one-address nodes=";
+
+    @TestFactory
+    List<DynamicTest> scenarios() {
+        Scenarios scenarios = new Scenarios();
+        for (EarlierRelease release : EarlierRelease.values()) {
+            RedisNodes.Builder servers = RedisNodes.builder().nodes(2).arguments("--repl-diskless-sync", "no");
+            scenarios.add(release + " stays on the old master", Deployment.safe(release, servers, this::failOver));
+        }
+        return scenarios.tests();
+    }
+
+    private void failOver(Deployment deployment) {
+        RedisNode old = deployment.nodes().get(0);
+        RedisNode next = deployment.nodes().get(1);
+        next.command("REPLICAOF", old.host(), Integer.toString(old.port()));
+        try (FaultProxy fresh = old.newProxy();
+                FaultProxy stale = old.newProxy()) {
+            VersionedMember current =
+                    deployment.current("takeover=CONFIRMED addressLag=10000", SETTINGS + fresh.address());
+            current.lead();
+            VersionedMember released = deployment.released(SETTINGS + stale.address());
+            released.ask("compete");
+            released.await("leader", current.ask("id"));
+            eventually()
+                    .until(() -> next.ask(jedis -> jedis.zrange("redlock-node:clients", 0, -1))
+                            .toString()
+                            .contains("guarded"));
+
+            next.command("REPLICAOF", "NO", "ONE");
+            fresh.moveTo(next);
+            fresh.reset();
+
+            released.await("leads", "true");
+            assertThat(current.ask("leads")).isEqualTo("false");
+            stale.moveTo(next);
+            stale.reset(); // Release 0.1.0 does not probe its address.
+            released.await("leads", "false");
+            eventually()
+                    .atMost(Duration.ofMinutes(3))
+                    .until(() ->
+                            List.of(current.ask("leads"), released.ask("leads")).contains("true"));
+        }
+    }
+}
