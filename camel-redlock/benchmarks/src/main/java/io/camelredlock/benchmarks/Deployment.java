@@ -23,6 +23,8 @@ final class Deployment implements AutoCloseable {
         NEW_SERVER,
         /** All servers have run for longer than any lease, and have never served a lock. */
         UNUSED_SERVER,
+        /** The leader ends without a release. No server fails. */
+        LEADER_CRASH,
         /** The master is killed and starts again at once, without its data. */
         RESTART,
         /** The master is killed. Sentinels and clusters notice that after two seconds; an address moves at once. */
@@ -73,6 +75,7 @@ final class Deployment implements AutoCloseable {
     void inject(Event event) throws InterruptedException {
         switch (event) {
             case NEW_SERVER, UNUSED_SERVER -> throw new IllegalStateException(event + " happens at the start");
+            case LEADER_CRASH -> {}
             case RESTART -> restart();
             case FAILOVER -> failOver();
             case PAUSE -> pause();

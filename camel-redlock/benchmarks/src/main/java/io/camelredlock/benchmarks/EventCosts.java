@@ -8,13 +8,16 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,10 +25,11 @@ import java.util.concurrent.Future;
 
 /**
  * What each event costs on each topology: for how long a member gets no free lock, the longest gap between two holders of a
- * contended lock, and whether a lease survives. The time includes the
- * event itself. The cases mostly wait, so topologies, options and series of events run side by side.
+ * contended lock, whether a lease survives, and for how long no member leads in {@code guarded} and in {@code confirmed}. The time
+ * includes the event itself. The cases mostly wait, so topologies, options and series of events run side by side.
  *
- * <p>The recommended options are {@code maxTtl=10s} and, for an address that moves, {@code addressLag=10s}.
+ * <p>The recommended options are {@code maxTtl=10s} and, for an address that moves, {@code addressLag=10s}. The mode
+ * {@code confirmed} needs {@code addressLag}, so it has it among the default options too: 10 s for that address, and 0 for one server.
  */
 final class EventCosts {
 
@@ -43,12 +47,13 @@ final class EventCosts {
 
     /** Each series has servers of its own. An event begins when the one before it has no effect any more. */
     private static final List<List<Event>> SERIES = List.of(
-            List.of(Event.NEW_SERVER, Event.RESTART, Event.FAILOVER),
+            List.of(Event.NEW_SERVER, Event.LEADER_CRASH, Event.RESTART, Event.FAILOVER),
             List.of(Event.UNUSED_SERVER, Event.PAUSE, Event.EVICTION, Event.FLUSH));
 
     private final ExecutorService threads;
     private final Topology topology;
     private final boolean isRecommended;
+    private final Map<Takeover, Leaders> leaders = new EnumMap<>(Takeover.class);
 
     private EventCosts(ExecutorService threads, Topology topology, boolean isRecommended) {
         this.threads = threads;
@@ -83,22 +88,40 @@ final class EventCosts {
         return threads.submit(() -> {
             try (servers) {
                 return measure(servers, series);
+            } finally {
+                leaders.values().forEach(Leaders::close);
             }
         });
     }
 
     private List<Row> measure(Deployment servers, List<Event> series) throws InterruptedException, ExecutionException {
-        if (series.get(0) == Event.UNUSED_SERVER) {
+        boolean isUnused = series.get(0) == Event.UNUSED_SERVER;
+        if (isUnused) {
             Thread.sleep(AGE.toMillis());
+        } else {
+            startLeaders(servers);
         }
         try (Redlock engine = connect(servers.address())) {
             List<Row> rows = new ArrayList<>(List.of(row(series.get(0), secondsWithoutLocks(engine), Double.NaN, "-")));
+            if (isUnused) { // With their two key prefixes, the leaders would have made the servers look used.
+                startLeaders(servers);
+                for (Leaders ofMode : leaders.values()) {
+                    ofMode.gapSeconds();
+                }
+            }
             for (Event event : series.subList(1, series.size())) {
                 if (event != Event.FAILOVER || topology != Topology.ONE_SERVER) {
                     rows.add(disturb(servers, event, engine));
                 }
             }
             return rows;
+        }
+    }
+
+    private void startLeaders(Deployment servers) {
+        leaders.put(Takeover.GUARDED, new Leaders(() -> connect(servers.address()), threads));
+        if (topology != Topology.THREE_NODES && topology != Topology.THREE_SHARDS) {
+            leaders.put(Takeover.CONFIRMED, new Leaders(() -> connect(servers.address(), Takeover.CONFIRMED), threads));
         }
     }
 
@@ -109,6 +132,9 @@ final class EventCosts {
         try (Contenders contenders = new Contenders(() -> connect(servers.address()), "contended-" + event, threads)) {
             Future<?> fault = threads.submit(() -> {
                 servers.inject(event);
+                if (event == Event.LEADER_CRASH) {
+                    leaders.values().forEach(Leaders::dropLeader);
+                }
                 return event;
             });
             double seconds = secondsWithoutLocks(engine);
@@ -144,25 +170,42 @@ final class EventCosts {
     }
 
     private Redlock connect(String address) {
+        return connect(address, Takeover.GUARDED);
+    }
+
+    private Redlock connect(String address, Takeover takeover) {
         JedisOptionsBuilder nodes = JedisOptions.builder().nodes(address);
-        RedlockOptionsBuilder options = RedlockOptions.builder();
+        RedlockOptionsBuilder options = RedlockOptions.builder().takeover(takeover);
         if (isRecommended) {
             options.maxTtl(RECOMMENDED_MAX_TTL);
         }
         if (isRecommended && topology == Topology.ONE_ADDRESS) {
             nodes.addressLag(RECOMMENDED_LAG);
         }
+        if (takeover == Takeover.CONFIRMED) {
+            nodes.keyPrefix("confirmed:"); // Beside the members in guarded, no leader would keep its term.
+        }
+        if (takeover == Takeover.CONFIRMED && topology != Topology.SENTINEL) {
+            nodes.addressLag(topology == Topology.ONE_ADDRESS ? RECOMMENDED_LAG : Duration.ZERO);
+        }
         return JedisRedlock.connect(nodes.build(), options.build());
     }
 
-    private Row row(Event event, double seconds, double gapSeconds, String lease) {
+    private Row row(Event event, double seconds, double gapSeconds, String lease) throws InterruptedException {
         return new Row()
                 .with("event", words(event))
                 .with("topology", words(topology))
                 .with("options", isRecommended ? "recommended" : "default")
                 .with("secondsWithoutLocks", seconds)
                 .with("contendedGapSeconds", gapSeconds)
-                .with("lease", lease);
+                .with("lease", lease)
+                .with("leaderGapGuarded", leaderGapSeconds(Takeover.GUARDED))
+                .with("leaderGapConfirmed", leaderGapSeconds(Takeover.CONFIRMED));
+    }
+
+    private double leaderGapSeconds(Takeover takeover) throws InterruptedException {
+        Leaders ofMode = leaders.get(takeover);
+        return ofMode == null ? Double.NaN : ofMode.gapSeconds();
     }
 
     private static String words(Enum<?> constant) {
