@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.apache.camel.AggregationStrategy;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,24 @@ class ErrorInStepIT extends OneLockContext {
         assertThat(failed.getException()).as(where).hasRootCauseInstanceOf(StackOverflowError.class);
         assertThat(locks.journal.entries()).isEmpty();
         locks.awaitFree("a");
+    }
+
+    /** Camel 4.14 fails such a recipientList with a NullPointerException of its own. */
+    @Test
+    @Tag("after-camel-4.14")
+    void useOriginalStillKeepsTheMessageOfARecipientList() throws Exception {
+        startRoutes(r -> {
+            r.from("direct:in")
+                    .setBody(r.constant("original"))
+                    .recipientList(r.constant("direct:part"))
+                    .aggregationStrategy(AggregationStrategies.useOriginal(true));
+            r.from("direct:part").setBody(r.constant("changed")).throwException(new IllegalStateException("failed"));
+        });
+
+        Exchange failed = locks.send("direct:in");
+
+        assertThat(failed.getException()).hasMessage("failed");
+        assertThat(failed.getMessage().getBody()).isEqualTo("original");
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.apache.camel.processor.MulticastProcessor;
 import org.apache.camel.processor.Pipeline;
 import org.apache.camel.processor.RecipientList;
 import org.apache.camel.processor.aggregate.UseLatestAggregationStrategy;
+import org.apache.camel.processor.aggregate.UseOriginalAggregationStrategy;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.apache.camel.support.service.ServiceHelper;
 import org.apache.camel.support.service.ServiceSupport;
@@ -51,6 +52,7 @@ final class AggregationErrors extends ServiceSupport implements AggregationStrat
         } else if (plain instanceof Pipeline steps && steps.hasNext()) {
             for (Processor inner : steps.next()) {
                 if (inner instanceof RecipientList list && mayThrow(list.getAggregationStrategy())) {
+                    CamelContextAware.trySetCamelContext(list.getAggregationStrategy(), context);
                     list.setAggregationStrategy(new AggregationErrors(list.getAggregationStrategy()));
                 }
             }
@@ -58,8 +60,11 @@ final class AggregationErrors extends ServiceSupport implements AggregationStrat
         return step;
     }
 
+    /** Camel recognizes useOriginal by its type, so a wrapper would change its result. */
     private static boolean mayThrow(@Nullable AggregationStrategy strategy) {
-        return strategy != null && strategy.getClass() != UseLatestAggregationStrategy.class;
+        return strategy != null
+                && strategy.getClass() != UseLatestAggregationStrategy.class
+                && !(strategy instanceof UseOriginalAggregationStrategy);
     }
 
     @Override
