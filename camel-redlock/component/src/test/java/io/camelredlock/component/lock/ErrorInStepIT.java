@@ -59,6 +59,18 @@ class ErrorInStepIT extends OneLockContext {
                                 .end()
                                 .to("direct:next")),
                 row(
+                        "shared split",
+                        r -> r.from("direct:in")
+                                .to("redlock:a")
+                                .split(r.constant("1,2"), OVERFLOWING)
+                                .shareUnitOfWork()
+                                .threads(1)
+                                .log("part")));
+    }
+
+    static Stream<Arguments> aggregationsOfReplies() {
+        return Stream.of(
+                row(
                         "recipientList",
                         r -> r.from("direct:in")
                                 .to("redlock:a")
@@ -114,7 +126,7 @@ class ErrorInStepIT extends OneLockContext {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource({"routes", "aggregations"})
+    @MethodSource({"routes", "aggregations", "aggregationsOfReplies"})
     void anErrorFailsTheExchangeAndFreesTheLock(String where, Consumer<RouteBuilder> route) throws Exception {
         startRoutes(route.andThen(r -> r.from("direct:next").process(locks.journal.step("next"))));
 

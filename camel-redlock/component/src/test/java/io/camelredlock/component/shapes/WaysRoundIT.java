@@ -119,18 +119,21 @@ class WaysRoundIT extends OneLockContext {
 
     @Test
     void masterInsideAKameletPollsOnTheLeaderAlone(RedisNodes nodes) throws Exception {
-        try (TestMember a = polling(nodes, "a")) {
-            soon().until(() -> locks.journal.has("a"));
-            try (TestMember b = polling(nodes, "b")) {
-                long before = locks.journal.count("a");
-                soon().until(() -> locks.journal.count("a") > before + 75); // a consumer would start after one second
-                assertThat(locks.journal.has("b")).isFalse();
+        try (TestMember a = leading(polling(nodes, "a"));
+                TestMember b = polling(nodes, "b")) {
+            long before = locks.journal.count("a");
+            soon().until(() -> locks.journal.count("a") > before + 75); // a consumer would start after one second
+            assertThat(locks.journal.has("b")).isFalse();
 
-                a.context.stop();
+            a.context.stop();
 
-                soon().until(() -> locks.journal.has("b") && b.service.isLeader("poll"));
-            }
+            soon().until(() -> locks.journal.has("b") && b.service.isLeader("poll"));
         }
+    }
+
+    private static TestMember leading(TestMember member) {
+        soon().until(() -> member.service.isLeader("poll"));
+        return member;
     }
 
     private TestMember polling(RedisNodes nodes, String name) throws Exception {

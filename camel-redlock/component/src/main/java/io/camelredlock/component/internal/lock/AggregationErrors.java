@@ -60,6 +60,19 @@ final class AggregationErrors extends ServiceSupport implements AggregationStrat
         return step;
     }
 
+    /** Watches the strategies that a part carries. Camel 4.22 replaces that of {@link PartsStep} for shareUnitOfWork. */
+    @SuppressWarnings("unchecked") // Camel keeps a concurrent map from steps to strategies there.
+    static void watchCarriedBy(Exchange part) {
+        if (part.getProperty(ExchangePropertyKey.AGGREGATION_STRATEGY) instanceof ConcurrentHashMap<?, ?> carried) {
+            ((Map<Object, AggregationStrategy>) carried)
+                    .replaceAll((step, strategy) -> !(strategy instanceof AggregationErrors)
+                                    && step instanceof MulticastProcessor parts
+                                    && mayThrow(parts.getAggregationStrategy())
+                            ? new AggregationErrors(strategy)
+                            : strategy);
+        }
+    }
+
     /** Camel recognizes useOriginal by its type, so a wrapper would change its result. */
     private static boolean mayThrow(@Nullable AggregationStrategy strategy) {
         return strategy != null

@@ -185,16 +185,19 @@ final class ExchangeLock {
         }
         if (purpose.kind() != LockPurpose.Kind.TICK) {
             open.end().endHere(exchange);
-            if (open.end().waitsForCommit()
-                    && !(open.end().waitsForThisThread() && WorkEndTransactions.commitsNext(exchange))) {
-                if (purpose.kind() == LockPurpose.Kind.LOCK) {
-                    ShapeWarnings.lockEndsBeforeCommit(open.route(), purpose.names());
-                }
-                release();
-                return;
-            }
         }
-        end(held -> open.ended().thenCompose(over -> held.releaseAsync()));
+        if (purpose.kind() == LockPurpose.Kind.TICK || mayAwait(open.end(), exchange)) {
+            end(held -> open.ended().thenCompose(over -> held.releaseAsync()));
+            return;
+        }
+        if (purpose.kind() == LockPurpose.Kind.LOCK) {
+            ShapeWarnings.lockEndsBeforeCommit(open.route(), purpose.names());
+        }
+        release();
+    }
+
+    private static boolean mayAwait(WorkEnd work, Exchange exchange) {
+        return !work.waitsForCommit() || (work.waitsForThisThread() && WorkEndTransactions.commitsNext(exchange));
     }
 
     /** Releases the lock in the background, unless it has ended. */

@@ -29,6 +29,7 @@ public final class StepErrors extends DelegateAsyncProcessor {
     /** Applies to the remaining steps of the exchange and of its copies. */
     static void watch(Exchange exchange) {
         exchange.setProperty(WATCHED, true);
+        AggregationErrors.watchCarriedBy(exchange);
     }
 
     /** The same for an exchange that is still on the thread of its consumer. */
@@ -66,6 +67,7 @@ public final class StepErrors extends DelegateAsyncProcessor {
             }
             watchFromStart(exchange);
         }
+        AggregationErrors.watchCarriedBy(exchange);
         StepEnd end = new StepEnd(callback);
         boolean sync;
         try {
