@@ -74,9 +74,11 @@ final class Referee {
     private void compete() throws InterruptedException {
         String resource = played.resource(played.critical());
         if (played.feature() == Feature.PERMITS) {
-            round.operator
-                    .acquire(round.operator.request(resource + "#2").autoExtend(true))
-                    .orElseThrow();
+            ledger.check(
+                    round.operator
+                            .acquire(round.operator.request(resource + "#2").autoExtend(true))
+                            .isPresent(),
+                    "the referee got no permit");
         }
         deliver(FIRST);
         until("the work begins", ledger::isBlocked);
