@@ -95,20 +95,12 @@ final class EventCosts {
     }
 
     private List<Row> measure(Deployment servers, List<Event> series) throws InterruptedException, ExecutionException {
-        boolean isUnused = series.get(0) == Event.UNUSED_SERVER;
-        if (isUnused) {
+        if (series.get(0) == Event.UNUSED_SERVER) {
             Thread.sleep(AGE.toMillis());
-        } else {
-            startLeaders(servers);
         }
         try (Redlock engine = connect(servers.address())) {
             List<Row> rows = new ArrayList<>(List.of(row(series.get(0), secondsWithoutLocks(engine), Double.NaN, "-")));
-            if (isUnused) { // With their two key prefixes, the leaders would have made the servers look used.
-                startLeaders(servers);
-                for (Leaders ofMode : leaders.values()) {
-                    ofMode.gapSeconds();
-                }
-            }
+            startLeaders(servers); // Any sooner, they would be the first members of the servers.
             for (Event event : series.subList(1, series.size())) {
                 if (event != Event.FAILOVER || topology != Topology.ONE_SERVER) {
                     rows.add(disturb(servers, event, engine));
@@ -118,10 +110,14 @@ final class EventCosts {
         }
     }
 
-    private void startLeaders(Deployment servers) {
+    /** Returns once each mode has a leader. */
+    private void startLeaders(Deployment servers) throws InterruptedException {
         leaders.put(Takeover.GUARDED, new Leaders(() -> connect(servers.address()), threads));
         if (topology != Topology.THREE_NODES && topology != Topology.THREE_SHARDS) {
             leaders.put(Takeover.CONFIRMED, new Leaders(() -> connect(servers.address(), Takeover.CONFIRMED), threads));
+        }
+        for (Leaders ofMode : leaders.values()) {
+            ofMode.gapSeconds();
         }
     }
 
@@ -140,7 +136,7 @@ final class EventCosts {
             double seconds = secondsWithoutLocks(engine);
             fault.get();
             Row row = row(event, seconds, contenders.longestGapSeconds(), held.isValid() ? "kept" : "lost");
-            held.release();
+            held.abandon(); // A release could time out on a busy machine, and end the whole run.
             return row;
         }
     }
