@@ -12,7 +12,7 @@ class Repositories {
     @Bean
     RedlockIdempotentRepository once() {
         RedlockIdempotentRepository once = new RedlockIdempotentRepository("orders");
-        once.setRetention(Duration.ofHours(48).toMillis());
+        once.setRetention(Duration.ofDays(2).toMillis());
         return once;
     }
 }
