@@ -246,7 +246,8 @@ final class SurvivingFailOversIT {
             Map<String, Integer> before = counts();
             patiently()
                     .until(() -> NAMESPACES.stream()
-                                    .allMatch(namespace -> ticksOf(namespace).size() > before.get(namespace))
+                                    .allMatch(
+                                            namespace -> ticksOf(namespace).size() > before.getOrDefault(namespace, 0))
                             && ticks.values().stream()
                                             .map(all -> all.get(all.size() - 1).member())
                                             .distinct()
