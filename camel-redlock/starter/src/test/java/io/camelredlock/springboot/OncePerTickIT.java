@@ -36,7 +36,7 @@ final class OncePerTickIT {
     private static final AtomicInteger REPORTS = new AtomicInteger();
 
     /** The report must not fall due during the test, nor be caught up. */
-    private static final int FAR_HOUR =
+    private final int farHour =
             ZonedDateTime.now(ZoneId.of("Europe/Berlin")).plusHours(12).getHour();
 
     @EnableAutoConfiguration
@@ -117,13 +117,13 @@ final class OncePerTickIT {
         }
     }
 
-    private static ConfigurableApplicationContext start(RedisNodes nodes) {
+    private ConfigurableApplicationContext start(RedisNodes nodes) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "camel.cluster.redlock.nodes=" + nodes.addresses(),
                         "spring.main.banner-mode=off",
-                        "report.cron=0 0 " + FAR_HOUR + " * * *")
+                        "report.cron=0 0 " + farHour + " * * *")
                 .run();
     }
 }
