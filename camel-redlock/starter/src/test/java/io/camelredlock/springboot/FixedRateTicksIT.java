@@ -39,7 +39,7 @@ final class FixedRateTicksIT {
     private final Runs runs = new Runs();
     private final List<ConfigurableApplicationContext> members = new CopyOnWriteArrayList<>();
 
-    /** What the methods of all members share. */
+    /** The methods of all members share this state. */
     static final class Runs {
 
         final List<Long> finishedBefore = new CopyOnWriteArrayList<>();

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What health and console say about a fail-over of the only node, and whom a follower names after one. */
+/** Health and console say whether a leader would outlast a fail-over, and a follower names the leader after one. */
 @Tag("slow")
 final class FailOverOutlookIT {
 

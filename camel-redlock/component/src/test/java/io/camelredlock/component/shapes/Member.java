@@ -17,7 +17,7 @@ import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.component.seda.SedaComponent;
 
-/** A member with default options that has the routes of several cases. What it has recorded outlasts its stop. */
+/** A member with default options that has the routes of several cases. Its records outlast its stop. */
 final class Member {
 
     private final TestMember member;

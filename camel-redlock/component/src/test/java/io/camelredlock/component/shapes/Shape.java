@@ -140,7 +140,7 @@ enum Shape {
             j -> j.from().onCompletion().to(j.detached("direct")).end().log("done"),
             DETACHED);
 
-    /** What the referee must know of a shape. */
+    /** The referee judges a shape by these traits. */
     enum Trait {
         /** It makes several parts. */
         PARTS,

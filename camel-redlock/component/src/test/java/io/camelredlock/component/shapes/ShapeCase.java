@@ -36,7 +36,7 @@ record ShapeCase(Feature feature, Shape shape, boolean inside, Nesting nesting, 
         }
     }
 
-    /** What is around both the shape and the feature. */
+    /** A nesting encloses both the shape and the feature. */
     @SuppressWarnings("ImmutableEnumChecker") // The links are lambdas without state.
     enum Nesting {
         PLAIN(j -> j.from().to(j.next())),

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What a leader in {@code confirmed} logs about a fail-over. */
+/** A leader in {@code confirmed} logs whether it kept its term through a fail-over. */
 @Isolated
 class KeptTermLogTest {
 

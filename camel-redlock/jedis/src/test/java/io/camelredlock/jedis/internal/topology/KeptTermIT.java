@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What each fault does to a leader with {@code takeover=confirmed} and the default ttl (S-Y). {@link Members} fails a scenario in which
+ * Each fault hits a leader with {@code takeover=confirmed} and the default ttl (S-Y). {@link Members} fails a scenario in which
  * two lead at once. A term that has the same fencing token after a fault has never ended.
  */
 @Tag("slow")
