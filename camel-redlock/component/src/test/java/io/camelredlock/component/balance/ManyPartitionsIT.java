@@ -23,7 +23,6 @@ final class ManyPartitionsIT extends TwoMembers {
 
     @Test
     void aStartAMoveAndAStopGrowLinearly() throws Exception {
-        shortenTtl();
         start(a);
         await().atMost(SOON.multipliedBy(3)).until(() -> led(a) == PARTITIONS);
         start(b);
