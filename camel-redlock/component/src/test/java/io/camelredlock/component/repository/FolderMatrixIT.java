@@ -65,7 +65,7 @@ final class FolderMatrixIT extends TwoOnceMembers {
     @MethodSource("options")
     void eachFileEndsOnceAndOnlyAFailedOneRunsAgain(String scheme, String options) throws Exception {
         Path folder = FOLDERS.newFolder();
-        List<String> expected = deliver(folder, shapesOf(scheme), options);
+        List<String> expected = deliver(folder, options);
         String uri =
                 FOLDERS.servers().uri(scheme, folder.getFileName().toString(), options + "&initialDelay=0&delay=20");
 
@@ -77,23 +77,16 @@ final class FolderMatrixIT extends TwoOnceMembers {
         awaitNoLeases();
         assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(expected);
         soon().untilAsserted(() -> assertThat(FolderSetup.filesIn(folder))
-                .hasSize(options.contains("noop") ? shapesOf(scheme).size() * ENDINGS.size() : 0));
-    }
-
-    /** Behind {@code seda:}, Camel would move a remote file over the connection that its consumer is using. */
-    private static List<String> shapesOf(String scheme) {
-        return SHAPES.stream()
-                .filter(shape -> scheme.equals("file") || !shape.equals("seda"))
-                .toList();
+                .hasSize(options.contains("noop") ? SHAPES.size() * ENDINGS.size() : 0));
     }
 
     /** Returns the entries that the journal must get. Camel takes a file whose failure was handled as finished. */
-    private static List<String> deliver(Path folder, List<String> shapes, String options) throws IOException {
+    private static List<String> deliver(Path folder, String options) throws IOException {
         Files.createDirectories(folder.resolve(".done"));
         Files.createDirectories(folder.resolve(".failed"));
         Files.createDirectories(folder.resolve(".camel"));
         List<String> expected = new ArrayList<>();
-        for (String shape : shapes) {
+        for (String shape : SHAPES) {
             for (String ending : ENDINGS) {
                 String name = shape + "-" + ending;
                 Files.writeString(folder.resolve(name), name);
@@ -112,6 +105,8 @@ final class FolderMatrixIT extends TwoOnceMembers {
     }
 
     private void addRoutes(RouteBuilder r, String uri) {
+        // The repository warns of a remote file that Camel would move behind seda:, and advises this option.
+        String waits = uri.startsWith("file:") || uri.contains("noop") ? "" : "?waitForTaskToComplete=Always";
         r.onException(ValidationException.class).handled(true).to(uri.startsWith("file:") ? "seda:dead" : "log:dead");
         r.from("seda:dead?pollTimeout=20").stop();
         r.from(uri)
@@ -121,7 +116,7 @@ final class FolderMatrixIT extends TwoOnceMembers {
                 .toD("direct:${header.shape}");
         r.from("direct:straight").to("direct:work");
         r.from("direct:split").split(r.body()).to("direct:work");
-        r.from("direct:seda").to("seda:work");
+        r.from("direct:seda").to("seda:work" + waits);
         r.from("seda:work?pollTimeout=20").to("direct:work");
         r.from("direct:threads").threads(2).to("direct:work");
         r.from("direct:work").process(this::begin).delay(20).syncDelayed().process(this::end);

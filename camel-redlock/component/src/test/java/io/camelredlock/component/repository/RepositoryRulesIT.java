@@ -94,6 +94,28 @@ final class RepositoryRulesIT {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sftp | inProgressRepository=#once&move=.done                     | direct:whole                           | 1
+            ftp  | inProgressRepository=#once&delete=true                    | seda:work                              | 1
+            sftp | inProgressRepository=#once&move=.done                     | seda:work?waitForTaskToComplete=Always | 0
+            sftp | inProgressRepository=#once&move=.done                     | direct:parts                           | 0
+            sftp | idempotentRepository=#once&noop=true                      | seda:work                              | 0
+            file | idempotentRepository=#once&readLock=idempotent&move=.done | seda:work                              | 0
+            """)
+    void warnsOfARemoteFileThatEndsBehindSeda(String scheme, String options, String target, int warnings)
+            throws Exception {
+        String uri = FOLDERS.servers().uri(scheme, "in", options);
+
+        assertThat(warningsOf(r -> {
+                    r.from(uri).to(target);
+                    r.from("direct:whole").to("seda:work");
+                    r.from("direct:parts").split(r.body()).to("seda:work");
+                }))
+                .filteredOn(line -> line.contains("Set waitForTaskToComplete=Always"))
+                .hasSize(warnings);
+    }
+
+    @ParameterizedTest
     @CsvSource({"jms:accepted,1", "other:accepted,0"})
     void warnsOfASendInTheTransactionOfTheConsumer(String target, int warnings) throws Exception {
         member.context.addComponent("jms", BROKER.transacted());

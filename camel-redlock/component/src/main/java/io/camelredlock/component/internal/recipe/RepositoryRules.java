@@ -6,10 +6,13 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.camel.DelegateEndpoint;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Navigate;
 import org.apache.camel.Route;
+import org.apache.camel.WaitForTaskToComplete;
+import org.apache.camel.processor.MulticastProcessor;
 import org.apache.camel.processor.SendDynamicProcessor;
 import org.apache.camel.processor.SendProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
@@ -52,13 +55,17 @@ public record RepositoryRules(IdempotentRepository repository, long maxHold, Rou
 
     /** Lists the steps below one, including those of the routes that it calls through {@code direct:}. */
     private Set<Object> stepsFrom(@Nullable Object first) {
+        return stepsFrom(first, step -> true);
+    }
+
+    private Set<Object> stepsFrom(@Nullable Object first, Predicate<Object> enters) {
         Set<Object> steps = Collections.newSetFromMap(new IdentityHashMap<>());
-        collect(first, steps);
+        collect(first, enters, steps);
         return steps;
     }
 
-    private void collect(@Nullable Object step, Set<Object> steps) {
-        if (step == null || !steps.add(step)) {
+    private void collect(@Nullable Object step, Predicate<Object> enters, Set<Object> steps) {
+        if (step == null || !enters.test(step) || !steps.add(step)) {
             return;
         }
         if (step instanceof SendProcessor send
@@ -66,9 +73,9 @@ public record RepositoryRules(IdempotentRepository repository, long maxHold, Rou
             String called = send.getDestination().getEndpointBaseUri();
             route.getCamelContext().getRoutes().stream()
                     .filter(other -> other.getEndpoint().getEndpointBaseUri().equals(called))
-                    .forEach(other -> collect(other.getProcessor(), steps));
+                    .forEach(other -> collect(other.getProcessor(), enters, steps));
         } else if (step instanceof Navigate<?> inner && inner.hasNext()) {
-            inner.next().forEach(next -> collect(next, steps));
+            inner.next().forEach(next -> collect(next, enters, steps));
         }
     }
 
@@ -122,6 +129,18 @@ public record RepositoryRules(IdempotentRepository repository, long maxHold, Rou
                 (leasesOnly || folder.isIdempotent())
                         && (folder.is("maxMessagesPerPoll", 0) || folder.is("eagerMaxMessagesPerPoll", false)),
                 "one member takes all files of a listing. Set maxMessagesPerPoll=5, and leave eagerMaxMessagesPerPoll on");
+        warnIf(
+                !folder.isLocal() && (folder.get("move") != null || folder.is("delete", true)) && endsBehindSeda(),
+                "behind seda:, Camel moves or deletes a remote file over the connection that its consumer is using. If that"
+                        + " fails, the file runs again. Set waitForTaskToComplete=Always on the seda: step");
+    }
+
+    /** Camel completes a file on the thread of the queue's consumer. The parts of a split or multicast do not complete it. */
+    private boolean endsBehindSeda() {
+        return stepsFrom(route.navigate(), step -> !(step instanceof MulticastProcessor)).stream()
+                .anyMatch(step -> step instanceof SendProcessor send
+                        && send.getDestination().getEndpointUri().startsWith("seda:")
+                        && option(send.getDestination(), "waitForTaskToComplete") != WaitForTaskToComplete.Always);
     }
 
     private void checkIdempotent(FolderOptions folder) {
