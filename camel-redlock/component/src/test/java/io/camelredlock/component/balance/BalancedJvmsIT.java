@@ -36,6 +36,12 @@ final class BalancedJvmsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int PARTITIONS = 30;
 
+    /**
+     * The members deal the free namespaces out anew while the old leases end one by one. A request of the previous deal can
+     * still win, and its member then hands one namespace over later.
+     */
+    private static final int RACED = 2;
+
     private final PartitionLog log = new PartitionLog();
     private final Map<String, JvmProcess> members = new LinkedHashMap<>();
     private final List<AutoCloseable> started = new ArrayList<>();
@@ -66,11 +72,11 @@ final class BalancedJvmsIT {
 
         int restarts = LONG ? 6 : 1;
         for (int restart = 0; restart < restarts; restart++) {
-            assertThat(movesOf(() -> stop(oldest()))).as("moves of a leave").isEqualTo(10);
+            assertThat(movesOf(() -> stop(oldest()))).as("moves of a leave").isBetween(10L, 10L + RACED);
             String next = "restarted-" + restart;
             assertThat(movesOf(() -> join(next))).as("moves of a join").isEqualTo(10);
         }
-        assertThat(movesOf(() -> kill(oldest()))).as("moves of a death").isEqualTo(10);
+        assertThat(movesOf(() -> kill(oldest()))).as("moves of a death").isBetween(10L, 10L + RACED);
 
         assertHarmless();
     }
