@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Starts {@link TickingJvm}s and collects what they report. Thread-safe. */
 final class TickingMembers implements AutoCloseable {
 
-    private static final Pattern DROPPED_FAST = Pattern.compile("Dropped tick (\\S+) of 'fast'");
+    private static final Pattern DROPPED_FAST = Pattern.compile("Dropped tick (\\S+) of 'fast'(?: and (\\d+) more)?");
 
     final List<Member> members = new CopyOnWriteArrayList<>();
     final Set<Long> droppedFast = ConcurrentHashMap.newKeySet();
@@ -79,7 +79,7 @@ final class TickingMembers implements AutoCloseable {
     /** One JVM. */
     final class Member {
 
-        final AtomicLong droppedLines = new AtomicLong();
+        final AtomicLong droppedInLog = new AtomicLong();
         final AtomicLong droppedCount = new AtomicLong();
         final JvmProcess process = JvmProcess.of(TickingJvm.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx96m")
@@ -122,8 +122,12 @@ final class TickingMembers implements AutoCloseable {
             System.err.println(Instant.now() + " " + line);
             Matcher dropped = DROPPED_FAST.matcher(line);
             if (dropped.find()) {
-                droppedFast.add(Instant.parse(dropped.group(1)).toEpochMilli());
-                droppedLines.incrementAndGet();
+                long first = Instant.parse(dropped.group(1)).toEpochMilli();
+                int more = dropped.group(2) == null ? 0 : Integer.parseInt(dropped.group(2));
+                for (int number = 0; number <= more; number++) {
+                    droppedFast.add(first + number * TickingJvm.FAST_MILLIS);
+                }
+                droppedInLog.addAndGet(1L + more);
             }
         }
     }

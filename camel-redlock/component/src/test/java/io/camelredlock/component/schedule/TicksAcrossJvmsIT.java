@@ -125,7 +125,7 @@ final class TicksAcrossJvmsIT {
                 .isEmpty());
         soon().untilAsserted(() -> assertThat(cluster.members)
                 .filteredOn(member -> member.killed == null)
-                .allSatisfy(member -> assertThat(member.droppedCount).hasValue(member.droppedLines.get())));
+                .allSatisfy(member -> assertThat(member.droppedCount).hasValue(member.droppedInLog.get())));
     }
 
     /** A run may repeat or overlap only those that have lost their lease. */
