@@ -114,9 +114,14 @@ final class OutageIT {
             RedlockClusterView view = a.leading("orders");
             long token = view.fencingToken().orElseThrow();
 
-            nodes.all()
-                    .subList(0, 2)
-                    .forEach(node -> node.keys("*orders").forEach(key -> node.ask(jedis -> jedis.del(key))));
+            // The member leads once a quorum has answered, so its key may reach one of these nodes after the first
+            // deletion.
+            await().atMost(TTL.plus(SOON)).until(() -> {
+                nodes.all()
+                        .subList(0, 2)
+                        .forEach(node -> node.keys("*orders").forEach(key -> node.ask(jedis -> jedis.del(key))));
+                return view.fencingToken().orElse(0) != token;
+            });
 
             await().atMost(TTL.multipliedBy(2).plus(SOON))
                     .until(() -> view.fencingToken().orElse(0) > token);
