@@ -45,7 +45,6 @@ class PausedMemberIT extends SingleNodeFixture {
                 .onErrorLine(lines::add)
                 .start()) {
             Engines.await().until(() -> lines.contains("connected"));
-            long connections = proxy.connections(); // a JVM that starts slowly may need a second attempt
             proxy.delay(Direction.REPLIES, Duration.ofMillis(400));
             member.send("before");
             Engines.await()
@@ -59,7 +58,7 @@ class PausedMemberIT extends SingleNodeFixture {
 
             Engines.await().until(() -> lines.stream().anyMatch(line -> line.startsWith("after ")));
             assertThat(lines).contains("before GRANTED", "after GRANTED").noneMatch(line -> line.contains("network"));
-            assertThat(proxy.connections()).isEqualTo(connections);
+            assertThat(proxy.connections()).isEqualTo(1);
         }
     }
 
