@@ -9,6 +9,9 @@ import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -66,10 +69,16 @@ final class FailOverOutlookIT {
         }
     }
 
-    /** A server that was a replica for a moment looks like a promoted one, and has all keys. */
-    private static void promoteAgain(RedisNode server) {
-        server.command("REPLICAOF", server.host(), Integer.toString(server.port()));
-        server.command("REPLICAOF", "NO", "ONE");
+    /**
+     * A server that was a replica for a moment looks like a promoted one, and has all keys. It must not follow itself:
+     * its own late request to synchronise would erase the sign of the promotion.
+     */
+    private static void promoteAgain(RedisNode server) throws IOException {
+        try (Socket unreachable = new Socket()) {
+            unreachable.bind(new InetSocketAddress("127.0.0.1", 0));
+            server.command("REPLICAOF", "127.0.0.1", Integer.toString(unreachable.getLocalPort()));
+            server.command("REPLICAOF", "NO", "ONE");
+        }
     }
 
     private static TestMember confirmed(RedisNodes nodes, String name) {

@@ -7,6 +7,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
+import io.camelredlock.jedis.fixture.Unreachable;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
@@ -30,7 +31,7 @@ final class PeerModesIT {
             PeerSettings peers = peersOf(optionsFor(nodes));
             connection.open();
             peers.compareBeforeVoting(connection, 0);
-            server.command("REPLICAOF", server.host(), Integer.toString(server.port()));
+            server.command("REPLICAOF", "127.0.0.1", Unreachable.port());
 
             assertThat(peers.compare(connection, 1)).isFalse();
             assertThat(obstacle(peers)).isEmpty();
