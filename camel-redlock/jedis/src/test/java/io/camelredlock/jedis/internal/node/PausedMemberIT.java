@@ -66,8 +66,12 @@ class PausedMemberIT extends SingleNodeFixture {
     static final class Member {
 
         public static void main(String[] arguments) {
+            // Without addressLag=0, the proxy would also count the connection that checks where the address leads.
             Conversation conversation = Conversation.with(
-                    Engines.options().nodes(arguments[0]).build(),
+                    Engines.options()
+                            .nodes(arguments[0])
+                            .addressLag(Duration.ZERO)
+                            .build(),
                     RedlockOptions.builder().nodeTimeout(NODE_TIMEOUT).build());
             conversation.awaitOk();
             System.out.println("connected");
