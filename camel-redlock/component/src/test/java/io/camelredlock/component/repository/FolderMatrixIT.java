@@ -82,9 +82,7 @@ final class FolderMatrixIT extends TwoOnceMembers {
 
     /** Returns the entries that the journal must get. Camel takes a file whose failure was handled as finished. */
     private static List<String> deliver(Path folder, String options) throws IOException {
-        Files.createDirectories(folder.resolve(".done"));
-        Files.createDirectories(folder.resolve(".failed"));
-        Files.createDirectories(folder.resolve(".camel"));
+        FolderSetup.createTargets(folder);
         List<String> expected = new ArrayList<>();
         for (String shape : SHAPES) {
             for (String ending : ENDINGS) {

@@ -32,11 +32,16 @@ enum FolderSetup {
         return !options.contains("noop");
     }
 
+    /** If two members create the target of their moves at once, one move may fail, and its file would stay. */
+    static void createTargets(Path folder) throws IOException {
+        for (String target : List.of(".camel", ".done", ".failed")) {
+            Files.createDirectories(folder.resolve(target));
+        }
+    }
+
     /** Adds numbered files to the folder and returns their names. Each appears complete. */
     static List<String> deliver(Path folder, int from, int count) throws IOException {
-        // If two members create the target of their moves at once, one move may fail, and its file would stay.
-        Files.createDirectories(folder.resolve(".done"));
-        Files.createDirectories(folder.resolve(".camel"));
+        createTargets(folder);
         List<String> names = new ArrayList<>();
         for (int number = from; number < from + count; number++) {
             String name = folder.getFileName() + "-" + number + ".txt";
