@@ -10,6 +10,7 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -75,7 +76,7 @@ final class FailOverOutlookIT {
      */
     private static void promoteAgain(RedisNode server) throws IOException {
         try (Socket unreachable = new Socket()) {
-            unreachable.bind(new InetSocketAddress("127.0.0.1", 0));
+            unreachable.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             server.command("REPLICAOF", "127.0.0.1", Integer.toString(unreachable.getLocalPort()));
             server.command("REPLICAOF", "NO", "ONE");
         }
