@@ -259,7 +259,7 @@ final class TickStepIT extends TwoTickingContexts {
     @ValueSource(booleans = {true, false})
     void aTimeoutDropsTheTick(boolean fails) throws Exception {
         first.start(TestRoutes.of(r -> r.from("direct:tick")
-                .to(step + "&timeout=1s&failIfNotAcquired=" + fails)
+                .to(step + "&timeout=50ms&failIfNotAcquired=" + fails)
                 .process(shortWork())));
         Lease other = first.heldByOther(name);
 

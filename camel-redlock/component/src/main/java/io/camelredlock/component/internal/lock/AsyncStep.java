@@ -21,7 +21,7 @@ import org.slf4j.MDC;
  *
  * <p>The engine delivers results directly to {@link #threads}, which saves a thread switch per step.
  */
-final class AsyncStep {
+public final class AsyncStep {
 
     private static final Logger LOG = LoggerFactory.getLogger(AsyncStep.class);
 
@@ -134,7 +134,7 @@ final class AsyncStep {
     }
 
     /** Unwraps the failure of a completion stage. */
-    static Exception cause(Throwable failure) {
+    public static Exception cause(Throwable failure) {
         boolean wraps = failure instanceof CompletionException || failure instanceof ExecutionException;
         Throwable cause = wraps && failure.getCause() != null ? failure.getCause() : failure;
         return cause instanceof Exception exception ? exception : new IllegalStateException(cause);

@@ -6,6 +6,7 @@ import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters;
+import io.camelredlock.component.internal.lock.AsyncStep;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.EndpointStep;
 import io.camelredlock.component.internal.lock.LockCall;
@@ -19,9 +20,9 @@ import io.camelredlock.component.internal.routes.TickSource;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.component.internal.work.WorkEnd;
+import io.camelredlock.core.Holder;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.recipes.JobRun;
-import io.camelredlock.core.recipes.JobStatus;
 import io.camelredlock.core.recipes.ScheduledJob;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,16 +133,17 @@ public final class TickStep implements EndpointStep {
         QuartzThreads.release(exchange);
         atStop(job.engine(), stopping, turn::isDone, () -> turn.complete(Optional.empty()));
         return new StepResult.Pending(
-                turn.handleAsync(
-                        (run, failure) -> resumed -> {
-                            resumed.getMessage().setHeader(RedlockConstants.TICK, time);
-                            if (failure == null && run.isPresent()) {
-                                hold(resumed, job, run.get(), stopping);
-                            } else {
-                                end(resumed, job.recipe().status(), failure);
-                            }
-                        },
-                        threads),
+                turn.exceptionallyCompose(failure -> explain(failure, job.engine(), resource))
+                        .handleAsync(
+                                (run, failure) -> resumed -> {
+                                    resumed.getMessage().setHeader(RedlockConstants.TICK, time);
+                                    if (failure == null && run.isPresent()) {
+                                        hold(resumed, job, run.get(), stopping);
+                                    } else {
+                                        end(resumed, resource, failure);
+                                    }
+                                },
+                                threads),
                 () -> {
                     turn.complete(Optional.empty());
                     turn.thenAccept(late -> late.ifPresent(
@@ -211,16 +213,27 @@ public final class TickStep implements EndpointStep {
         jobs.running().add(resource, run, locks.holdTick(exchange, run.lease(), purpose, settings));
     }
 
-    private void end(Exchange exchange, JobStatus job, @Nullable Throwable failure) throws Exception {
-        ResultHeaders.notAcquired(exchange, List.of(job.name()));
-        boolean isTaken = failure instanceof TimeoutException;
-        if (failure == null || (isTaken && !settings.isFailIfNotAcquired())) {
-            exchange.setRouteStop(true);
-        } else if (isTaken) {
-            throw new LockNotAcquiredException(List.of(job.name()), Optional.empty(), job.runner());
-        } else {
-            throw failure instanceof Exception known ? known : new IllegalStateException(failure);
+    /** Asks the nodes for the holder after a timeout, because the status of the job names only a member that has begun a run. */
+    private CompletionStage<Optional<JobRun>> explain(Throwable failure, CamelEngine engine, String resource) {
+        if (!(failure instanceof TimeoutException)) {
+            return CompletableFuture.failedStage(failure);
         }
+        if (!settings.isFailIfNotAcquired()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return engine.redlock()
+                .inspectAsync(resource)
+                .exceptionally(unanswered -> Optional.empty())
+                .thenCompose(holder -> CompletableFuture.failedStage(new LockNotAcquiredException(
+                        List.of(resource), Optional.empty(), holder.map(Holder::memberId))));
+    }
+
+    private static void end(Exchange exchange, String resource, @Nullable Throwable failure) throws Exception {
+        ResultHeaders.notAcquired(exchange, List.of(resource));
+        if (failure != null) {
+            throw AsyncStep.cause(failure);
+        }
+        exchange.setRouteStop(true);
     }
 
     private static CompletionStage<Void> complete(
