@@ -9,7 +9,6 @@ import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.LockEnd;
-import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Release;
@@ -46,29 +45,10 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
     StepResult.Pending acquire(LockCall call, Exchange exchange) {
         LeaseRequest request = call.request(locks.redlock(), settings);
         locks.redlock().check(request);
+        LockWait wait = new LockWait(locks, settings, resultThreads);
         return reenter(call, exchange)
-                .or(() -> tryBesideKeptLocks(call, request, exchange))
-                .orElseGet(() -> new LockWait(locks, settings, resultThreads).begin(call, request, exchange));
-    }
-
-    /** Makes one attempt while a transaction keeps other locks, and releases those if the exchange has to wait. */
-    private Optional<StepResult.Pending> tryBesideKeptLocks(LockCall call, LeaseRequest request, Exchange exchange) {
-        if (request.timeout().isZero() || KeptLocks.of(exchange) == null) {
-            return Optional.empty();
-        }
-        LeaseRequest once = request.retryCount(0); // it still serves a takeover wait, which cannot deadlock
-        boolean isPermit = settings.getPermits() > 1;
-        CompletableFuture<Optional<Lease>> attempt = isPermit
-                ? locks.acquirePermit(once, settings.getPermits(), Runnable::run)
-                : locks.acquire(once, Runnable::run, holder -> {});
-        // The wait that follows reports a failure if it lasts.
-        Optional<Lease> granted =
-                attempt.exceptionally(failure -> Optional.empty()).join();
-        if (granted.isEmpty()) {
-            KeptLocks.releaseBeforeWait(exchange);
-        }
-        return granted.map(lease -> done(holder -> locks.hold(
-                holder, lease, isPermit ? LockPurpose.permit(call.resources()) : LockPurpose.lock(lease), settings)));
+                .or(() -> wait.tryBesideKeptLocks(call, request, exchange).map(LockOperations::done))
+                .orElseGet(() -> wait.begin(call, request, exchange));
     }
 
     /** Re-enters a lock that a transaction of this thread keeps. If that is not possible, it releases the lock. */

@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.lock;
 import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.internal.outage.Acquisition;
 import io.camelredlock.component.internal.steps.StepErrors;
+import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
@@ -14,18 +15,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Redis for a lock or a permit, and turns the answer into the result of the step. Never blocks. */
+/** Asks Redis for a lock or a permit, and turns the answer into the result of the step. */
 public record LockWait(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
+    /** Never blocks. */
     StepResult.Pending begin(LockCall call, LeaseRequest request, Exchange exchange) {
         AtomicReference<String> holder = new AtomicReference<>();
-        Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine = sent -> hasPermits()
-                ? locks.acquirePermit(sent, settings.getPermits(), resultThreads)
-                : locks.acquire(sent, resultThreads, holder::set);
+        Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine =
+                sent -> ask(sent, resultThreads, holder::set);
         Optional<CompletableFuture<Optional<Lease>>> patient =
                 call.timeout() == null && !request.timeout().isZero()
                         ? locks.holdBack().acquire(exchange, new Acquisition(request, engine, resultThreads))
@@ -36,6 +38,28 @@ public record LockWait(ComponentLocks locks, LockSettings settings, Executor res
         CompletionStage<StepResult> result = acquiring.handle((lease, failure) ->
                 acquired(call, failure == null ? lease : Optional.empty(), failure, Optional.ofNullable(holder.get())));
         return new StepResult.Pending(result, () -> giveUp(acquiring), keepsThread);
+    }
+
+    /** Blocks for one attempt while a transaction keeps other locks, and releases those if the exchange has to wait. */
+    Optional<StepResult> tryBesideKeptLocks(LockCall call, LeaseRequest request, Exchange exchange) {
+        if (request.timeout().isZero() || KeptLocks.of(exchange) == null) {
+            return Optional.empty();
+        }
+        LeaseRequest once = request.retryCount(0); // it still serves a takeover wait, which cannot deadlock
+        // The wait that follows reports a failure if it lasts.
+        Optional<Lease> granted = ask(once, Runnable::run, holder -> {})
+                .exceptionally(failure -> Optional.empty())
+                .join();
+        if (granted.isEmpty()) {
+            KeptLocks.releaseBeforeWait(exchange);
+        }
+        return granted.map(lease -> acquired(call, granted, null, Optional.empty()));
+    }
+
+    private CompletableFuture<Optional<Lease>> ask(LeaseRequest request, Executor threads, Consumer<String> refusedBy) {
+        return hasPermits()
+                ? locks.acquirePermit(request, settings.getPermits(), threads)
+                : locks.acquire(request, threads, refusedBy);
     }
 
     private boolean hasPermits() {
