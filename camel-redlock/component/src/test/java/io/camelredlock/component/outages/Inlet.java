@@ -14,6 +14,7 @@ enum Inlet {
     JMS_TRANSACTED("jms", "?transacted=true", ""),
     KAFKA("kafka", "", "Set breakOnFirstError=true"),
     KAFKA_BREAKING("kafka", "&breakOnFirstError=true", ""),
+    KAFKA_COMMITTING("kafka", "&breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF, ""),
     SEDA("seda", "", "jms: with transacted=true"),
     SEDA_WAY_ROUND("seda", "", ""),
     DEAD_LETTERS("jms", "?transacted=true", ".handled(false)"),

@@ -195,7 +195,7 @@ class OutageLogIT {
 
     @Test
     void theStartNamesTimeOutsThatEndBeforeTheTakeoverWait() throws Exception {
-        String topic = "kafka:a?breakOnFirstError=true";
+        String topic = "kafka:a?breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF;
         examine(r -> {
             r.from(topic).to("redlock:a");
             r.from(topic + "&maxPollIntervalMs=60000").routeId("poll").to("redlock:a");
@@ -226,7 +226,7 @@ class OutageLogIT {
     }
 
     @Test
-    void theStartNamesAPolicyWhoseRefusalKafkaWouldCommit() throws Exception {
+    void theStartNamesRoutesWhoseFailuresAPausedKafkaWouldCommit() throws Exception {
         String topic = "kafka:a?breakOnFirstError=true&brokers=127.0.0.1:" + FreePorts.next();
         examine(r -> {
             r.from(topic)
@@ -237,13 +237,16 @@ class OutageLogIT {
                     .routeId("master")
                     .routePolicy(new RedlockLeadershipPolicy())
                     .log("work");
+            r.from(topic).routeId("lock").to("redlock:a");
+            r.from(topic + "&" + KafkaBroker.COMMITS_ITSELF).to("redlock:a");
             r.from("master:b:" + topic).log("work");
             r.from("master:c:" + topic + "&" + KafkaBroker.COMMITS_ITSELF)
                     .routePolicy(new RedlockLeadershipPolicy())
                     .log("work");
         });
 
-        assertWarnings(Map.of("clustered", KafkaBroker.COMMITS_ITSELF, "master", KafkaBroker.COMMITS_ITSELF));
+        String advice = KafkaBroker.COMMITS_ITSELF;
+        assertWarnings(Map.of("clustered", advice, "master", advice, "lock", advice));
     }
 
     /** The tests' logger reads its level only once, and has no setter. */

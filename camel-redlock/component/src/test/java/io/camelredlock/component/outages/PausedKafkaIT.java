@@ -4,11 +4,13 @@ package io.camelredlock.component.outages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.internal.routes.MasterRoute;
+import io.camelredlock.core.Lease;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import org.apache.camel.Route;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.service.ServiceHelper;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A term ends amid a record whose consumer Camel has paused. With auto-commit, Kafka would skip it if it failed. */
+/** A term or a lock ends amid a record whose consumer Camel has paused. With auto-commit, Kafka would skip it if it failed. */
 @Tag("slow")
 @Tag("scenario")
 @Execution(ExecutionMode.CONCURRENT)
@@ -94,6 +97,26 @@ class PausedKafkaIT {
         await().atMost(SOON).until(() -> done.has("slow"));
     }
 
+    @Test
+    void theWayRoundReturnsARecordThatLosesItsLockWhileItsRouteStops() throws Exception {
+        CompletableFuture<Lease> lock = new CompletableFuture<>();
+        Route route = start(
+                topic("locked", KafkaBroker.COMMITS_ITSELF, "slow"),
+                from -> from.to("redlock:order")
+                        .process(record -> lock.complete(record.getProperty(RedlockConstants.LEASE, Lease.class))));
+        ServiceHelper.suspendService(route.getConsumer());
+
+        nodes.get(0).freeze();
+        await().atMost(SOON).until(() -> !lock.join().isValid());
+        termEnded.complete(null);
+        nodes.get(0).thaw();
+        member.context.getRouteController().stopRoute("in");
+        member.context.getRouteController().startRoute("in");
+
+        await().atMost(SOON).until(() -> done.has("slow"));
+        assertThat(begun.entries()).containsExactly("slow", "slow");
+    }
+
     private static void awaitPause(Route route) {
         await().atMost(SOON).until(() -> ServiceHelper.isSuspended(route.getConsumer()));
     }
@@ -114,12 +137,18 @@ class PausedKafkaIT {
     }
 
     private Route start(String uri) throws Exception {
+        return start(uri, route -> {
+            if (uri.startsWith("kafka:")) {
+                route.routePolicy(ClusteredRoutePolicy.forNamespace("n"), new RedlockLeadershipPolicy());
+            }
+        });
+    }
+
+    private Route start(String uri, ThrowingConsumer<RouteDefinition> guard) throws Exception {
         member.addService()
                 .route(TestRoutes.of(r -> {
                     RouteDefinition route = r.from(uri).routeId("in");
-                    if (uri.startsWith("kafka:")) {
-                        route.routePolicy(ClusteredRoutePolicy.forNamespace("n"), new RedlockLeadershipPolicy());
-                    }
+                    guard.accept(route);
                     route.process(record -> {
                                 begun.write(record.getMessage().getBody(String.class));
                                 if (begun.has("slow")) {

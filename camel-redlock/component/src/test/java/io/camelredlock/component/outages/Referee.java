@@ -140,7 +140,7 @@ final class Referee {
             assertThat(warnings).as(cell.name()).isNotEmpty().allMatch(line -> line.contains(cell.inlet().advice));
         } else {
             // No event of the matrix pauses a consumer, so this warning excuses nothing.
-            boolean mayPause = cell.inlet() == Inlet.KAFKA_BREAKING && cell.feature() == Cell.Feature.LEADERSHIP_POLICY;
+            boolean mayPause = cell.inlet() == Inlet.KAFKA_BREAKING && cell.feature() != Cell.Feature.MASTER;
             assertThat(warnings)
                     .as(cell.name())
                     .allMatch(line -> mayPause && line.contains(KafkaBroker.COMMITS_ITSELF));

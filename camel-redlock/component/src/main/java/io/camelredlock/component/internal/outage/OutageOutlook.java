@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.camel.NamedNode;
-import org.apache.camel.Route;
 import org.apache.camel.model.TransactedDefinition;
 
 /**
@@ -43,8 +42,10 @@ record OutageOutlook(
                 && steps.stream().noneMatch(model::detachesLock)
                 && catchers.of(QuorumUnreachableException.class, steps, locks).isEmpty()
                 && catchers.of(TakeoverPendingException.class, steps, locks).isEmpty();
+        // A former leader finishes the item of a paused consumer, but a lost lease and the leadership policy fail it.
+        boolean failsWhilePaused = !underLease.isEmpty() || Leadership.hasPolicy(model.route());
         return new OutageOutlook(
-                isLed || !underLease.isEmpty() ? warnings(model.route(), source, isLed, ofLease, ofTerm) : List.of(),
+                isLed || !underLease.isEmpty() ? warnings(source, isLed, failsWhilePaused, ofLease, ofTerm) : List.of(),
                 reachesConsumer && source.redeliversWhileSuspended(),
                 isLed && ofTerm.isEmpty() && source.redelivers(),
                 source.limit(),
@@ -68,7 +69,11 @@ record OutageOutlook(
     }
 
     private static List<String> warnings(
-            Route route, Source source, boolean isLed, List<Catchers.Catcher> ofLease, List<Catchers.Catcher> ofTerm) {
+            Source source,
+            boolean isLed,
+            boolean failsWhilePaused,
+            List<Catchers.Catcher> ofLease,
+            List<Catchers.Catcher> ofTerm) {
         String durable = "its queue forgets the message. Consume from a broker, such as jms: with transacted=true";
         if (source.isInMemory() && isLed) {
             return List.of(durable); // camel-master stops the error handlers too
@@ -84,7 +89,7 @@ record OutageOutlook(
                 .filter(catcher -> !catcher.isMeant())
                 .map(Catchers.Catcher::advice);
         Optional<String> ofConsumer =
-                source.loss().or(() -> source.lossWhilePaused().filter(loss -> Leadership.hasPolicy(route)));
+                source.loss().or(() -> source.lossWhilePaused().filter(loss -> failsWhilePaused));
         return Stream.concat(ofConsumer.stream(), ofHandlers).distinct().toList();
     }
 }

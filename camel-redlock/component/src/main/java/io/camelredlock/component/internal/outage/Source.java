@@ -29,6 +29,10 @@ record Source(Endpoint endpoint) {
     /** The options of these are not read, so nothing relies on a second delivery. */
     private static final String[] OTHERS = {"springrabbit", "azure.servicebus", "google.pubsub", "pulsar", "mybatis"};
 
+    /** With these options, Camel commits only the Kafka records that have succeeded. */
+    private static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
+            + "#class:org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommitFactory";
+
     private static final String POLL_INTERVAL = "max.poll.interval.ms";
     private static final int KAFKAS_POLL_INTERVAL = 300_000;
 
@@ -53,7 +57,9 @@ record Source(Endpoint endpoint) {
             return Optional.of("its consumer acknowledges the message. Set transacted=true on the consumer");
         }
         if (isOf("kafka") && !is("breakOnFirstError", true)) {
-            return Optional.of("its consumer skips the record. Set breakOnFirstError=true on the consumer");
+            String commits = is("autoCommitEnable", false) ? "" : "&" + OWN_COMMITS;
+            return Optional.of(
+                    "its consumer skips the record. Set breakOnFirstError=true" + commits + " on the consumer");
         }
         if (isOf("file") && has("moveFailed")) {
             return Optional.of("its consumer parks the file. Remove moveFailed" + badInput);
@@ -89,13 +95,11 @@ record Source(Endpoint endpoint) {
         return redelivers() && (!isOf("kafka") || is("autoCommitEnable", false));
     }
 
-    /** Says how a paused consumer loses a record that the leadership policy refuses, and names the way round. */
+    /** Says how a paused consumer loses a failed record, and names the way round. */
     Optional<String> lossWhilePaused() {
         return redelivers() && !redeliversWhileSuspended()
-                ? Optional.of(
-                        "its consumer commits past the record while Camel stops the route. Set autoCommitEnable=false"
-                                + "&allowManualCommit=true&kafkaManualCommitFactory="
-                                + "#class:org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommitFactory on the consumer")
+                ? Optional.of("its consumer commits past the record while Camel stops the route. Set " + OWN_COMMITS
+                        + " on the consumer")
                 : Optional.empty();
     }
 
