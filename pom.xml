@@ -83,6 +83,8 @@
     <jmh.version>1.37</jmh.version>
     <artemis.version>2.44.0</artemis.version>
     <h2.version>2.4.240</h2.version>
+    <!-- The broker of the tests must match the client that camel-kafka brings. -->
+    <kafka.version>3.9.1</kafka.version>
     <hibernate.version>7.4.17.Final</hibernate.version>
     <redisson.version>4.0.0</redisson.version>
 
@@ -232,7 +234,7 @@
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka_2.13</artifactId>
-        <version>3.9.1</version>
+        <version>${kafka.version}</version>
         <exclusions>
           <exclusion>
             <groupId>io.netty</groupId>

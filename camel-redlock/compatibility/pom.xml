@@ -446,6 +446,7 @@
         <compatibility.skip>false</compatibility.skip>
         <it.test>*IT,*Test</it.test>
         <excludedGroups>before-camel-4.22</excludedGroups>
+        <kafka.version>4.3.2</kafka.version>
       </properties>
       <dependencyManagement>
         <dependencies>

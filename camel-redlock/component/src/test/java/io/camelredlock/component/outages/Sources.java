@@ -14,6 +14,7 @@ import java.util.UUID;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
+import org.apache.camel.component.seda.SedaEndpoint;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -80,6 +81,8 @@ final class Sources implements AutoCloseable {
 
     static void enqueue(CamelContext member, String queue, int item) throws IOException {
         try (ProducerTemplate template = member.createProducerTemplate()) {
+            // On Camel 4.14, a queue behind master: may not exist, and the producer does not create it.
+            member.getEndpoint("seda:" + queue, SedaEndpoint.class).getQueue();
             template.sendBody("seda:" + queue, item);
         }
     }
