@@ -44,6 +44,7 @@ class RollCallIT {
                 .add("a holder stays on the old master", pair(Pair::holderStays))
                 .add("a new member starts on the old master", pair(Pair::newcomerOnOldMaster))
                 .add("two fail-overs in a row", pair(Pair::twoFailOvers))
+                .add("a second fail-over amid the roll call", pair(Pair::failOverAmidRollCall))
                 .add("the new master lacks the key", pair(Pair::keyIsMissing))
                 .add("the new master has missed a release", pair(Pair::releaseIsMissing))
                 .add("a member has stopped in order", pair(Pair::memberStopsBefore))
@@ -173,20 +174,39 @@ class RollCallIT {
             return engine.takeoverDelay().map(TakeoverDelay::message).orElse("");
         }
 
-        /** Returns once both members have been admitted on the new master. */
-        private void failOver(RedisNode from, RedisNode to) {
+        private static void swapRoles(RedisNode from, RedisNode to) {
             patiently()
                     .until(() -> from.info("connected_slaves").equals("1")
                             && from.info("slave0").contains("online"));
             from.command("FAILOVER");
             patiently().until(() -> to.info("role").equals("master"));
-            views.forEach(view -> view.moveTo(to));
-            String data = to.info("master_replid");
+        }
+
+        private static void awaitLines(RedisNode master, String kind, int count) {
+            String data = master.info("master_replid");
             patiently()
-                    .until(() -> to.ask(jedis -> jedis.zrange("redlock-node:roll", 0, -1)).stream()
-                                    .filter(line -> line.contains(data) && line.contains(" admitted"))
+                    .until(() -> master.ask(jedis -> jedis.zrange("redlock-node:roll", 0, -1)).stream()
+                                    .filter(line -> line.contains(data) && line.contains(" " + kind))
                                     .count()
-                            == 2);
+                            == count);
+        }
+
+        /** Returns once both members have been admitted on the new master. */
+        private void failOver(RedisNode from, RedisNode to) {
+            swapRoles(from, to);
+            views.forEach(view -> view.moveTo(to));
+            awaitLines(to, "admitted", 2);
+        }
+
+        /** The rival signs on a master that the holder never sees, so the roll call after the second fail-over cannot end. */
+        void failOverAmidRollCall() {
+            CompletableFuture<Lease> following = after(held, rival);
+            swapRoles(old, next);
+            move(1);
+            awaitLines(next, "signed", 1);
+            failOver(next, old);
+            held.release();
+            following.join();
         }
 
         void twoFailOvers() {
