@@ -59,7 +59,7 @@ final class Drain {
         OVER
     }
 
-    /** What one look found, and in which phase it began. */
+    /** The result of one look, and the phase in which it began. */
     record Look(Phase phase, boolean listenersSettled, Reading reading, boolean finished) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(Drain.class);

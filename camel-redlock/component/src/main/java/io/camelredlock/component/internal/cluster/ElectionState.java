@@ -22,7 +22,7 @@ enum ElectionState {
         return this == LEADING || this == MOVING;
     }
 
-    /** What operators see of a member that does not lead. A lease may run out before the machine leaves LEADING. */
+    /** The role that operators see of a member that does not lead. A lease may run out before the machine leaves LEADING. */
     Role roleWithoutTerm(boolean disabled) {
         return switch (this) {
             case IDLE -> disabled ? Role.DISABLED : Role.IDLE;

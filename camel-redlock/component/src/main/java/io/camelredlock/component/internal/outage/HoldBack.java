@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides for one component which exchanges outlast an outage, and sends those to its {@link WaitingRoom}. Thread-safe. */
 public final class HoldBack {
 
-    /** What an unset {@code addressLag} counts as. */
+    /** An unset {@code addressLag} counts as this long. */
     private static final long ADDRESS_LAG = 60_000;
 
     private final Supplier<CamelEngine> engine;

@@ -21,7 +21,7 @@ record Limit(Duration time, String cause) {
         return within(timeout, "the time-out of its transaction");
     }
 
-    /** What is left of somebody else's time-out. {@link #HOUR} stands for none. */
+    /** The rest of somebody else's time-out. {@link #HOUR} stands for none. */
     Limit runningSince(Moment start) {
         return equals(HOUR) ? this : minus(start.age());
     }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
-/** What an exchange shares with all the parts for which it waits. Thread-safe. */
+/** The state that an exchange shares with all the parts for which it waits. Thread-safe. */
 final class Origin {
 
     final String exchangeId;

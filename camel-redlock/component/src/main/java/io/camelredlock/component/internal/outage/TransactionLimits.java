@@ -63,7 +63,7 @@ final class TransactionLimits {
         return Limit.within(timeout, "the time-out of its JTA transaction, as the property " + STATED + " states it");
     }
 
-    /** What is left of the calling thread's transaction, if Spring knows that. */
+    /** The time left to the calling thread's transaction, if Spring knows it. */
     static Limit ofThread(Ticker ticker) {
         return HAS_SPRING ? Spring.ofThread(ticker) : Limit.HOUR;
     }

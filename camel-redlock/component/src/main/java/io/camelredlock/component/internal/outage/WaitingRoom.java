@@ -71,7 +71,7 @@ final class WaitingRoom {
     @GuardedBy("this")
     private final Set<List<Resource>> granted = new HashSet<>();
 
-    /** What the last look saw. */
+    /** The result of the last look. */
     @GuardedBy("this")
     private @Nullable Outage outage;
 

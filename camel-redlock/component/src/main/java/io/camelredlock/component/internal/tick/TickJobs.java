@@ -82,7 +82,7 @@ public final class TickJobs {
         }
     }
 
-    /** What a job's schedule is built from. A step that only starts again leaves it equal. */
+    /** The inputs of a job's schedule. A step that only starts again leaves them equal. */
     private record Plan(
             Route scheduler, RouteCalls.Path path, @Nullable Long period, long catchUp) {}
 

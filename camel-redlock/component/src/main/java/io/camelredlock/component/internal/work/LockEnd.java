@@ -21,7 +21,7 @@ import org.apache.camel.Exchange;
  */
 public final class LockEnd {
 
-    /** What the end of a block, or a release step, has done with a lock. */
+    /** The fate of a lock at the end of a block or at a release step. */
     public enum Step {
         /** The exchange or its transaction keeps the lock until after the commit. */
         PUT_OFF,

@@ -31,7 +31,7 @@ final class WorkMachine {
         ENDED
     }
 
-    /** What an exchange shows of the work at one moment. */
+    /** The state of the work, as an exchange shows it at one moment. */
     record Verdict(WorkEnd.Outcome outcome, @Nullable Throwable failure) {
 
         static final Verdict DONE = new Verdict(WorkEnd.Outcome.DONE, null);

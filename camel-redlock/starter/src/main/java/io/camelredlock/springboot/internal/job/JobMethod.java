@@ -20,7 +20,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
-/** What {@link OncePerTick} declares on one method of one bean. */
+/** The settings that {@link OncePerTick} declares on one method of one bean. */
 record JobMethod(String beanName, Method method, String name, Duration catchUp) {
 
     /** Refuses a method that cannot be locked, and says what to write instead. */

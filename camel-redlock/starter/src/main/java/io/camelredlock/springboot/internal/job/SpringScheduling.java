@@ -38,7 +38,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
-/** What the jobs need of Spring's scheduling: its tasks, their schedules, its scheduler and its observations. Thread-safe. */
+/** Gives the jobs access to Spring's scheduling: its tasks, their schedules, its scheduler and its observations. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // the scheduler's error handler gets what a task throws
 final class SpringScheduling {
 
