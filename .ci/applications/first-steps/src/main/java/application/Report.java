@@ -7,14 +7,14 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Writes the report on one member per night. */
+/** Writes the sales report on one member per night. */
 @Component
 @EnableScheduling
 public class Report {
 
-    @Scheduled(cron = "${report.cron:0 0 4 * * *}", zone = "Europe/Berlin")
-    @OncePerTick("report")
+    @Scheduled(cron = "${sales.cron:0 0 4 * * *}", zone = "Europe/Berlin")
+    @OncePerTick("sales")
     public void write() {
-        System.out.println("Writing the report of " + CurrentTick.get().time());
+        System.out.println("Writing the sales report of " + CurrentTick.get().time());
     }
 }

@@ -10,13 +10,13 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.annotation.DirtiesContext;
 
-@SpringBootTest(properties = {"camel.cluster.redlock.nodes=embedded", "report.cron=* * * * * *"})
+@SpringBootTest(properties = {"camel.cluster.redlock.nodes=embedded", "sales.cron=* * * * * *"})
 @ExtendWith(OutputCaptureExtension.class)
 @DirtiesContext
 class ReportTest {
 
     @Test
     void runsUnderItsLock(CapturedOutput output) {
-        await().until(() -> output.getOut().contains("Writing the report"));
+        await().until(() -> output.getOut().contains("Writing the sales report"));
     }
 }

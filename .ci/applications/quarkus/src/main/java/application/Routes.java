@@ -11,6 +11,7 @@ public class Routes extends RouteBuilder {
     public void configure() {
         // Only the leader of "inbox" polls the folder.
         from("master:inbox:file:{{inbox}}?move=done")
+                .routeId("inbox")
                 .routePolicy(new RedlockLeadershipPolicy())
                 .log("Importing ${file:name}");
 
