@@ -427,6 +427,42 @@ class RollCallTest {
         assertThat(next.holds()).isTrue();
     }
 
+    /** The longest hold and a lease on the old master each leave a margin of one drift, here 42 ms. */
+    @ParameterizedTest
+    @ValueSource(strings = {"GUARDED", "ROLL_CALL"})
+    void lastTokenOfTheOldMasterIsOutgrownIfTheClocksAgree(String mode) {
+        Contender rival = rivalOfALastGrant(Takeover.valueOf(mode), Duration.ofMillis(80));
+
+        scene.pass(SOON);
+
+        assertThat(rival.holds()).isTrue();
+    }
+
+    /** A limit that the manual states. */
+    @ParameterizedTest
+    @ValueSource(strings = {"GUARDED", "ROLL_CALL"})
+    void lastTokenOfTheOldMasterStaysAheadOfAClockThatIsFarBehind(String mode) {
+        rivalOfALastGrant(Takeover.valueOf(mode), Duration.ofSeconds(2));
+
+        assertThatThrownBy(() -> scene.pass(SOON))
+                .hasMessageFindingMatch("token \\d+ after")
+                .hasMessageNotContaining("two hold");
+    }
+
+    /** One member stays on the old master, and acquires there just before its mandate ends. */
+    private Contender rivalOfALastGrant(Takeover mode, Duration clockBehind) {
+        Contender rival = scene.join(mode);
+        Contender staying = scene.join(mode);
+        scene.pass(2 * SOON);
+        leaveBehind(staying);
+        scene.group(0).standby().stepClock(clockBehind.negated());
+        failOver(rival);
+        rival.acquire(MAX_TTL);
+        scene.pass(3_920);
+        holding(staying);
+        return rival;
+    }
+
     @Test
     void noProposalLiesBelowTheReportedTokens() {
         long top = scene.server().nowMillis() + 300;
