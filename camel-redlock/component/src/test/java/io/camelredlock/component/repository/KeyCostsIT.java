@@ -15,6 +15,7 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -128,8 +129,12 @@ final class KeyCostsIT {
             member.start(r -> once(r).process(exchange -> {}));
             bytesOfMessages(member, "warm-up");
             long alone = bytesOfMessages(member, "alone");
-            IntStream.range(0, 1_000)
-                    .forEach(key -> assertThat(member.once.add("kept " + key)).isTrue());
+            // Without an exchange, add makes only one attempt, which a late reply fails.
+            List<Integer> untaken = IntStream.range(0, 1_000).boxed().collect(Collectors.toCollection(ArrayList::new));
+            soon().atMost(Duration.ofMinutes(1)).until(() -> {
+                untaken.removeIf(key -> member.once.add("kept " + key));
+                return untaken.isEmpty();
+            });
 
             assertThat(bytesOfMessages(member, "beside")).isLessThan(2 * alone);
         }
