@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.jedis.internal.topology.Scenarios;
 import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -66,14 +67,25 @@ final class SideBySideIT {
         released.passLeadershipTo(current);
         current.passLeadershipTo(released);
 
-        deployment.restartEmpty(deployment.nodes().get(0));
+        restartUnderLeader(deployment, 0);
         List.of(released, current).forEach(VersionedMember::awaitAllVotes);
         released.passLeadershipTo(current);
-        deployment.restartEmpty(deployment.nodes().get(1));
+        restartUnderLeader(deployment, 1);
         List.of(released, current).forEach(VersionedMember::awaitAllVotes);
         current.passLeadershipTo(released);
 
         assertThat(deployment.log().changesOfOwner(LEADERSHIP)).isEqualTo(4);
+    }
+
+    /** A new leader may have won only two nodes. Once its key has lasted for a ttl on all three, it can spare one. */
+    private static void restartUnderLeader(Deployment deployment, int node) {
+        eventually()
+                .pollInterval(Duration.ofMillis(100))
+                .during(Duration.ofSeconds(3))
+                .until(() -> deployment.nodes().stream()
+                        .allMatch(
+                                each -> each.get("redlock-leader:" + LEADERSHIP).isPresent()));
+        deployment.restartEmpty(deployment.nodes().get(node));
     }
 
     private void waitForEachOther(Deployment deployment) {
