@@ -138,7 +138,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         if (message.contains("max number of clients")) {
             return connection("it refuses connections: its limit is reached (maxclients)");
         }
-        if (message.contains("The user executing the script")) {
+        if (MissingPermission.REFUSAL.matcher(message).find()) {
             return node(NO_PERMISSION + quote(message));
         }
         if (message.startsWith("NOPROTO") || message.contains("HELLO")) {

@@ -17,8 +17,8 @@ public final class MissingPermission extends JedisDataException {
                     + " +unsubscribe +time +get +set +del +pttl +pexpire +hset +hmget +hdel +zadd +zrem +zrange"
                     + " +zremrangebyscore +publish";
 
-    /** In a script, Redis 6.2 leaves out the code. */
-    private static final Pattern REFUSAL = Pattern.compile("\\bNOPERM\\b|The user executing the script");
+    /** In a script, the server leaves out the code. Redis 8 and Valkey use the last wording. */
+    static final Pattern REFUSAL = Pattern.compile("\\bNOPERM\\b|The user executing the script|ACL failure in script");
 
     private static final Pattern KEY = Pattern.compile("access (a|one of the|at least one of the|the '.*') keys?\\b");
     private static final Pattern CHANNEL = Pattern.compile("\\bchannels?\\b");

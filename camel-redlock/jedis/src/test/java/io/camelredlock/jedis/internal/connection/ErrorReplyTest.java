@@ -40,7 +40,8 @@ class ErrorReplyTest {
                 "ERR Error running script (call to f_1): @user_script:9: WRONGTYPE Operation against a key|CALL|FAILED|foreign type",
                 "ERR Error running script (call to f_1): @user_script:1: -READONLY You can't write|ROLE|INELIGIBLE|replica",
                 "ERR Error running script (call to f_1): @user_script:1: -OOM command not allowed|NODE|FAILED|maxmemory",
-                "ERR The user executing the script can't run this command or subcommand|NODE|FAILED|no permission"
+                "ERR The user executing the script can't run this command or subcommand|NODE|FAILED|no permission",
+                "ERR ACL failure in script: User worker has no permissions to run the 'zadd' command|NODE|FAILED|no permission"
             })
     void everyErrorHasItsWordsAndItsReach(String message, Concern concern, Outcome outcome, String words) {
         ErrorReply reply = ErrorReply.of(message);
