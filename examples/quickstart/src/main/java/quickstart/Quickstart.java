@@ -17,7 +17,10 @@ public class Quickstart extends RouteBuilder {
         main.configure().addRoutesBuilder(new Quickstart());
         main.start();
         Runtime.getRuntime().addShutdownHook(new Thread(main::stop));
-        System.out.println("Start a second member with -Dnodes=" + cluster.getNodes() + " and press Enter here.");
+        System.out.println(
+                nodes != null
+                        ? "Press Enter in the first terminal, and this member takes over."
+                        : "Start a second member with -Dnodes=" + cluster.getNodes() + " and press Enter here.");
         if (System.in.read() >= 0) {
             main.stop();
             System.out.println("This member has stopped its routes, so another member takes over.");
