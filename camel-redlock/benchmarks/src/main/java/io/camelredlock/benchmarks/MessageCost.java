@@ -36,9 +36,11 @@ final class MessageCost {
         Stream.of(
                         GuardedRoutes.BARE,
                         GuardedRoutes.LOCK_STEP,
+                        GuardedRoutes.SYNCHRONOUS_LOCK,
                         GuardedRoutes.LOCK_POLICY,
                         GuardedRoutes.REDISSON_LOCK,
                         GuardedRoutes.PERMIT,
+                        GuardedRoutes.SYNCHRONOUS_PERMIT,
                         GuardedRoutes.REDISSON_PERMIT)
                 .forEach(route -> add(route, false));
         for (boolean isDuplicate : List.of(false, true)) {

@@ -20,9 +20,11 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
 
     public static final String BARE = "bare";
     public static final String LOCK_STEP = "lock-step";
+    public static final String SYNCHRONOUS_LOCK = "lock-step-synchronous";
     public static final String LOCK_POLICY = "lock-policy";
     public static final String REDISSON_LOCK = "redisson-lock";
     public static final String PERMIT = "permit";
+    public static final String SYNCHRONOUS_PERMIT = "permit-synchronous";
     public static final String REDISSON_PERMIT = "redisson-permit";
     public static final String KEY = "key";
     public static final String JDBC_KEY = "jdbc-key";
@@ -55,9 +57,15 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
         policy.setResource("invoice-${body}");
         from("direct:" + BARE).process(exchange -> work.run());
         from("direct:" + LOCK_STEP).toD("redlock:invoice-${body}").process(exchange -> work.run());
+        from("direct:" + SYNCHRONOUS_LOCK)
+                .toD("redlock:invoice-${body}?synchronous=true")
+                .process(exchange -> work.run());
         from("direct:" + LOCK_POLICY).policy(policy).process(exchange -> work.run());
         from("direct:" + REDISSON_LOCK).process(this::underLock);
         from("direct:" + PERMIT).to("redlock:supplier?permits=" + PERMITS).process(exchange -> work.run());
+        from("direct:" + SYNCHRONOUS_PERMIT)
+                .to("redlock:carrier?synchronous=true&permits=" + PERMITS)
+                .process(exchange -> work.run());
         from("direct:" + REDISSON_PERMIT).process(exchange -> underPermit());
         from("direct:" + KEY)
                 .idempotentConsumer(body(), new RedlockIdempotentRepository("invoices"))
