@@ -45,6 +45,12 @@
       <groupId>io.camelredlock</groupId>
       <artifactId>redlock-testkit</artifactId>
     </dependency>
+    <!-- The test kit needs it to start Sentinels, and the parent would limit it to tests. -->
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
