@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
@@ -36,7 +36,7 @@ final class Referee {
     private final ShapeCase played;
     private final Round round;
     private final Runnable readyToStop;
-    private final Map<Integer, Future<Exchange>> deliveries = new HashMap<>();
+    private final Map<Integer, CompletableFuture<Exchange>> deliveries = new HashMap<>();
     private final long tick = System.currentTimeMillis();
     private boolean isReadyToStop;
 
@@ -64,11 +64,19 @@ final class Referee {
             ledger.check(!played.rollsBackLate() || ledger.hasRolledBackLate.get(), "the rollback did not happen");
         } catch (Exception broken) {
             ledger.faults.add(broken.toString());
+            deliveries.forEach((number, sent) -> ledger.faults.add("delivery " + number + " " + stateOf(sent)));
         } finally {
             ledger.workMayEnd.countDown();
             allowStop();
         }
         return List.copyOf(ledger.faults);
+    }
+
+    /** The matrix discards the log, so only this tells an exchange that has failed from one that hangs. */
+    private static String stateOf(CompletableFuture<Exchange> delivery) {
+        return delivery.handle((exchange, thrown) -> thrown == null ? exchange.getException() : thrown)
+                .thenApply(failure -> failure == null ? "has ended" : "has failed with " + failure)
+                .getNow("has not ended");
     }
 
     private void compete() throws InterruptedException {
@@ -184,8 +192,9 @@ final class Referee {
     }
 
     private void deliver(int delivery) {
+        Member member = round.memberOf(delivery);
         deliveries.put(
-                delivery, round.threads.submit(() -> round.memberOf(delivery).send(played, delivery, tick)));
+                delivery, CompletableFuture.supplyAsync(() -> member.send(played, delivery, tick), round.threads));
     }
 
     private boolean isIdle(int delivery) {
