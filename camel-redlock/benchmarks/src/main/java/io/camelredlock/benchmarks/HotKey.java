@@ -3,6 +3,7 @@ package io.camelredlock.benchmarks;
 
 import io.camelredlock.benchmarks.clients.Samples;
 import io.camelredlock.benchmarks.routes.Application;
+import io.camelredlock.benchmarks.routes.DistantLink;
 import io.camelredlock.benchmarks.routes.GuardedRoutes;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
@@ -17,7 +18,6 @@ import java.util.concurrent.locks.LockSupport;
 /** For how many round trips a lock stands idle between two holders while 16 threads want it, in a route, beside Redisson. */
 final class HotKey {
 
-    private static final Duration ROUND_TRIP = Duration.ofMillis(40);
     private static final Duration WORK = Duration.ofMillis(1);
 
     private final Samples gaps = new Samples();
@@ -39,12 +39,11 @@ final class HotKey {
 
     private Row measure(String route, int members, int holds) throws Exception {
         try (RedisNodes nodes = RedisNodes.start(1);
-                FaultProxy link = nodes.get(0).newProxy();
+                FaultProxy link = DistantLink.of(nodes.get(0).newProxy());
                 GuardedRoutes ofFirst = new GuardedRoutes(link.address(), Optional.empty(), () -> work("first"));
                 GuardedRoutes ofSecond = new GuardedRoutes(link.address(), Optional.empty(), () -> work("second"));
                 Application first = new Application(link.address(), ofFirst);
                 Application second = new Application(link.address(), ofSecond)) {
-            link.delay(ROUND_TRIP.dividedBy(2));
             List.of(first, second).subList(0, members).stream()
                     .map(member -> member.send(
                             route, Collections.nCopies(holds / members, "hot"), GuardedRoutes.THREADS / members))
@@ -56,7 +55,7 @@ final class HotKey {
         return new Row()
                 .with("route", route)
                 .with("members", members)
-                .with("idleRoundTrips", gaps.medianMicros() * 1e3 / ROUND_TRIP.toNanos())
+                .with("idleRoundTrips", gaps.medianMicros() * 1e3 / DistantLink.ROUND_TRIP.toNanos())
                 .with("largestSharePercent", Math.max(share, 100 - share));
     }
 

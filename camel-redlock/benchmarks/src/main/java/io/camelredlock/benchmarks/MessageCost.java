@@ -2,12 +2,12 @@
 package io.camelredlock.benchmarks;
 
 import io.camelredlock.benchmarks.routes.Application;
+import io.camelredlock.benchmarks.routes.DistantLink;
 import io.camelredlock.benchmarks.routes.Effort;
 import io.camelredlock.benchmarks.routes.GuardedRoutes;
 import io.camelredlock.benchmarks.routes.Postgres;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +19,6 @@ import java.util.stream.Stream;
  * turns in one JVM. For a profiler, {@code -Droutes=REGEX} selects some of them.
  */
 final class MessageCost {
-
-    /** So long that the time of a message, divided by it, counts the round trips. */
-    private static final Duration ROUND_TRIP = Duration.ofMillis(40);
 
     private record Series(String route, boolean isDuplicate, int threads, List<Effort> turns, Row row) {}
 
@@ -96,16 +93,16 @@ final class MessageCost {
     }
 
     private void countRoundTrips() throws Exception {
-        Optional<FaultProxy> database = postgres.map(port -> FaultProxy.to(Postgres.HOST, port));
+        Optional<FaultProxy> database = postgres.map(port -> DistantLink.of(FaultProxy.to(Postgres.HOST, port)));
         try (RedisNodes nodes = RedisNodes.start(1);
-                FaultProxy redis = nodes.get(0).newProxy();
+                FaultProxy redis = DistantLink.of(nodes.get(0).newProxy());
                 GuardedRoutes routes =
                         new GuardedRoutes(redis.address(), database.map(FaultProxy::port), worked::increment);
                 Application application = new Application(redis.address(), routes)) {
-            Stream.concat(Stream.of(redis), database.stream()).forEach(link -> link.delay(ROUND_TRIP.dividedBy(2)));
             for (Series series : all) {
                 List<String> keys = keys(application, series, series.threads() * scale.pick(5, 15));
-                series.row().with("roundTrips", send(application, series, keys) * 1e3 / ROUND_TRIP.toNanos());
+                series.row()
+                        .with("roundTrips", send(application, series, keys) * 1e3 / DistantLink.ROUND_TRIP.toNanos());
             }
         } finally {
             database.ifPresent(FaultProxy::close);
