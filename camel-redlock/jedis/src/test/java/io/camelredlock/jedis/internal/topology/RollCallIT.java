@@ -204,6 +204,7 @@ class RollCallIT {
             swapRoles(old, next);
             move(1);
             awaitLines(next, "signed", 1);
+            patiently().until(() -> waitOf(rival).contains("answered the roll call"));
             failOver(next, old);
             held.release();
             following.join();
