@@ -31,6 +31,12 @@ public enum EarlierRelease {
             "src-docs/redis/connect.md",
             PortableMember.class,
             RecipeMember.class,
+            TickRecordMember.class),
+    V0_5_0(
+            "90cb39124963508b4aac180a6dcf2563af828c6a",
+            "src-docs/redis/connect.md",
+            PortableMember.class,
+            RecipeMember.class,
             TickRecordMember.class);
 
     /** The settings of a {@link PortableMember} that logs in as the user of {@link #createUser}. */
