@@ -50,7 +50,7 @@ public final class Membership {
     private final InlineSerialExecutor serial = new InlineSerialExecutor(failure -> recover());
     private final MemberTable table;
     private final Set<Runnable> watchers = new CopyOnWriteArraySet<>();
-    private final ReleaseNotifications.Waiter waiter = new ChangeListener();
+    private final ReleaseNotifications.Subscriber subscriber = new ChangeListener();
 
     private volatile Set<String> present = Set.of();
     private String entry;
@@ -213,9 +213,9 @@ public final class Membership {
 
     private void listen(boolean wanted) {
         if (wanted && !listening) {
-            notifications.add(list, waiter);
+            notifications.add(list, subscriber);
         } else if (!wanted && listening) {
-            notifications.remove(list, waiter);
+            notifications.remove(list, subscriber);
         }
         listening = wanted;
     }
@@ -277,7 +277,7 @@ public final class Membership {
         }
     }
 
-    private final class ChangeListener implements ReleaseNotifications.Waiter {
+    private final class ChangeListener implements ReleaseNotifications.Subscriber {
 
         @Override
         public void released(int node, int waiters) {

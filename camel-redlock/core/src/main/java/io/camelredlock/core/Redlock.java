@@ -265,7 +265,7 @@ public final class Redlock implements AutoCloseable {
      * would keep its term, provided that it reaches the new master in time. Also empty with several nodes and with {@link Takeover#CLASSIC}, where a fail-over alone ends no term.
      */
     public Optional<String> failoverObstacle() {
-        if (group.size() > 1 || options.takeover() == Takeover.CLASSIC) {
+        if (group.size() > 1 || !options.takeover().mayWait()) {
             return Optional.empty();
         }
         if (!options.takeover().keepsTerms()) {

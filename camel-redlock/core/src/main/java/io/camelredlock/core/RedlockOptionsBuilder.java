@@ -2,6 +2,7 @@
 package io.camelredlock.core;
 
 import io.camelredlock.core.internal.config.MemberId;
+import io.camelredlock.core.internal.takeover.TakeoverRule;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -149,7 +150,10 @@ public final class RedlockOptionsBuilder {
 
     /** Strict takeover waits at every change of holder, so it keeps the wait as short as its own ttl allows. */
     private boolean mixesTtl() {
-        return maxTtl == null && previousMaxTtl == null && takeover != Takeover.STRICT && RedlockOptions.isMixable(ttl);
+        return maxTtl == null
+                && previousMaxTtl == null
+                && !TakeoverRule.alwaysWaits(takeover)
+                && RedlockOptions.isMixable(ttl);
     }
 
     /** ttl/20 within 50–500 ms, and for a very short ttl no more than the quarter of it that the rule allows. */

@@ -27,6 +27,25 @@ public enum Takeover {
 
     /** Returns whether a leader keeps its term when its only Redis fails over. Such a mode needs Sentinels or {@code addressLag}. */
     public boolean keepsTerms() {
-        return this == CONFIRMED || this == ROLL_CALL;
+        return switch (this) {
+            case CONFIRMED, ROLL_CALL -> true;
+            case GUARDED, STRICT, CLASSIC, MARKER -> false;
+        };
+    }
+
+    /** Returns whether a new holder ever waits for earlier leases. Such a mode checks the data and the clock of each node. */
+    public boolean mayWait() {
+        return switch (this) {
+            case GUARDED, STRICT, CONFIRMED, MARKER, ROLL_CALL -> true;
+            case CLASSIC -> false;
+        };
+    }
+
+    /** Returns whether the members end the wait early by reporting to the new server, if they use only one Redis. */
+    public boolean hasRollCall() {
+        return switch (this) {
+            case ROLL_CALL -> true;
+            case GUARDED, STRICT, CLASSIC, CONFIRMED, MARKER -> false;
+        };
     }
 }

@@ -4,7 +4,6 @@ package io.camelredlock.jedis;
 import io.camelredlock.core.Node;
 import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
@@ -49,8 +48,7 @@ public final class JedisNodes {
     public static NodeLists lists(JedisOptions options, RedlockOptions engine, Executor threads, Ticker ticker) {
         NodeSettings settings = new NodeSettings(options, engine, threads, ticker);
         if (engine.takeover().keepsTerms()) {
-            checkForKeptTerms(
-                    options, engine.takeover() == Takeover.CONFIRMED ? "takeover=confirmed" : "takeover=rollCall");
+            checkForKeptTerms(options, engine.takeover().hasRollCall() ? "takeover=rollCall" : "takeover=confirmed");
         }
         CredentialsSource credentials = new CredentialsSource(options, threads, ticker);
         List<Planned> plan = plan(new TopologySettings(options, engine, threads, ticker, credentials));

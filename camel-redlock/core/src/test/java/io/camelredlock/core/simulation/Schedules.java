@@ -34,11 +34,11 @@ public final class Schedules {
     }
 
     /** Runs the seeds that the system properties name, but only those whose plans pass the filter. */
-    public Schedules run(Predicate<Plan> filter) {
+    public Schedules run(Predicate<SchedulePlan> filter) {
         return run(Long.getLong("simulation.seed", 1), Long.getLong("simulation.schedules", IN_EVERY_BUILD), filter);
     }
 
-    public Schedules run(long firstSeed, long count, Predicate<Plan> filter) {
+    public Schedules run(long firstSeed, long count, Predicate<SchedulePlan> filter) {
         LongStream.range(firstSeed, firstSeed + count)
                 .parallel()
                 .mapToObj(this::plan)
@@ -47,7 +47,7 @@ public final class Schedules {
         return this;
     }
 
-    private Plan plan(long seed) {
+    private SchedulePlan plan(long seed) {
         long place = Math.floorMod(seed, MIX);
         Takeover trusting =
                 switch (Math.floorMod(seed, VARIANTS_EVERY)) {
@@ -57,10 +57,10 @@ public final class Schedules {
                     default -> Takeover.GUARDED;
                 };
         Takeover drawn = place < 7 ? trusting : place < 9 ? Takeover.STRICT : Takeover.CLASSIC;
-        return Plan.of(seed, onlyMode.isEmpty() ? drawn : Takeover.valueOf(onlyMode), onlyExtras);
+        return SchedulePlan.of(seed, onlyMode.isEmpty() ? drawn : Takeover.valueOf(onlyMode), onlyExtras);
     }
 
-    private synchronized void add(Plan plan, Simulation.Result result) {
+    private synchronized void add(SchedulePlan plan, Simulation.Result result) {
         figures.computeIfAbsent(plan.takeover(), first -> new Figures()).add(result.figures());
         if (!result.violations().isEmpty()) {
             violations.put(

@@ -19,7 +19,7 @@ public final class SeedSearch {
         String[] parts = (search + ":").split(":", -1);
         return LongStream.rangeClosed(1, schedules)
                 .parallel()
-                .mapToObj(seed -> Plan.of(seed, Takeover.valueOf(parts[0]), parts[1]))
+                .mapToObj(seed -> SchedulePlan.of(seed, Takeover.valueOf(parts[0]), parts[1]))
                 .filter(plan -> !plan.needsRoutes())
                 .anyMatch(
                         plan -> !Simulation.run(plan, Routes.NONE).violations().isEmpty());

@@ -68,7 +68,7 @@ final class Simulation {
     private final ExtraFaults extraFaults;
     private final ClockSteps steps;
     private final DoubleFaults doubleFaults;
-    private final Plan plan;
+    private final SchedulePlan plan;
     private final SimulatedClient.World world;
     private final boolean clocksStep;
     private final long wallOffMillis;
@@ -77,7 +77,7 @@ final class Simulation {
     private int joined;
     private boolean recovering;
 
-    private Simulation(Plan plan, Routes routes) {
+    private Simulation(SchedulePlan plan, Routes routes) {
         this.routes = routes;
         Takeover takeover = plan.takeover();
         boolean nodesForget = plan.nodesForget();
@@ -137,7 +137,7 @@ final class Simulation {
                 .toArray(ModelServer[]::new));
     }
 
-    static Result run(Plan plan, Routes routes) {
+    static Result run(SchedulePlan plan, Routes routes) {
         return new Simulation(plan, routes).run();
     }
 

@@ -61,7 +61,7 @@ class SimulationTest {
     @Test
     void refereeCatchesClassicAfterDataLoss() {
         long violating = LongStream.range(1, 100)
-                .mapToObj(seed -> Simulation.run(new Plan(seed, Takeover.CLASSIC, true, Set.of()), Routes.NONE))
+                .mapToObj(seed -> Simulation.run(new SchedulePlan(seed, Takeover.CLASSIC, true, Set.of()), Routes.NONE))
                 .filter(result -> !result.violations().isEmpty())
                 .count();
 
@@ -76,7 +76,7 @@ class SimulationTest {
             names = {"GUARDED", "STRICT", "CLASSIC"})
     void seedReplaysExactly(Takeover takeover) {
         LongStream.range(1, 20)
-                .mapToObj(seed -> Plan.of(seed, takeover, ""))
+                .mapToObj(seed -> SchedulePlan.of(seed, takeover, ""))
                 .filter(plan -> !plan.needsRoutes())
                 .forEach(plan -> assertThat(Simulation.run(plan, Routes.NONE))
                         .hasToString(Simulation.run(plan, Routes.NONE).toString()));

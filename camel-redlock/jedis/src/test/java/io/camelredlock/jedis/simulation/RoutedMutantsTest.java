@@ -243,7 +243,7 @@ class RoutedMutantsTest extends MutationTesting {
             new Mutation(
                     "S-T8 a leader in classic ends earlier terms",
                     "Releaser",
-                    "!= Takeover.CLASSIC",
+                    ".mayWait()",
                     "!= null",
                     "EarlierTermTest#memberThatHasNotOutwaitedTheLeaderProvesNothing(CLASSIC)"));
 
@@ -365,7 +365,7 @@ class RoutedMutantsTest extends MutationTesting {
             new Mutation(
                     "S-Y6 a member in classic waits too",
                     "PeerModes",
-                    "own != Takeover.CLASSIC",
+                    "own.mayWait()",
                     "true",
                     "KeptTermTest#classicMemberNeverWaits"));
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.simulation.Figures.Figure;
 import io.camelredlock.core.simulation.MutedLog;
-import io.camelredlock.core.simulation.Plan;
+import io.camelredlock.core.simulation.SchedulePlan;
 import io.camelredlock.core.simulation.Schedules;
 import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ class RoutedSimulationTest {
 
     @Test
     void noScheduleViolatesSafetyOrLiveness() {
-        Schedules schedules = new Schedules(new ShippedRoutes()).run(Plan::needsRoutes);
+        Schedules schedules = new Schedules(new ShippedRoutes()).run(SchedulePlan::needsRoutes);
 
         assertThat(schedules.violations().size()).as("%s", schedules).isZero();
         if (schedules.isRepresentative()) {
@@ -53,9 +53,9 @@ class RoutedSimulationTest {
 
     @Test
     void seedReplaysExactly() {
-        assertThat(new Schedules(new ShippedRoutes()).run(1, 40, Plan::needsRoutes))
+        assertThat(new Schedules(new ShippedRoutes()).run(1, 40, SchedulePlan::needsRoutes))
                 .hasToString(new Schedules(new ShippedRoutes())
-                        .run(1, 40, Plan::needsRoutes)
+                        .run(1, 40, SchedulePlan::needsRoutes)
                         .toString());
     }
 }

@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverDelay;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -58,8 +57,8 @@ public record EngineState(
         for (NodeReport node : redlock.nodes()) {
             nodes.put(node.name(), node.condition() + (node.remark().isEmpty() ? "" : ", but " + node.remark()));
         }
-        boolean isConcerned = nodes.size() == 1 && redlock.options().takeover() != Takeover.CLASSIC;
-        Optional<RollCall> ofLocks = redlock.options().takeover() == Takeover.ROLL_CALL
+        boolean isConcerned = nodes.size() == 1 && redlock.options().takeover().mayWait();
+        Optional<RollCall> ofLocks = redlock.options().takeover().hasRollCall()
                 ? Optional.of(new RollCall(redlock.rollCallObstacle()))
                 : Optional.empty();
         return new EngineState(

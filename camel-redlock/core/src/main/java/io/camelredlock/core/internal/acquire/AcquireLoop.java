@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * attempt, so it misses no release, and a busy lock is idle only for the release and one attempt. It cannot know that the
  * subscription still works, so it polls until it hears from the nodes.
  */
-public final class AcquireLoop implements ReleaseNotifications.Waiter {
+public final class AcquireLoop implements ReleaseNotifications.Subscriber {
 
     private final Timers timers;
     private final ReleaseNotifications notifications;

@@ -15,11 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
 
-/** Passes the notifications of the nodes on to the waiters. Thread-safe. */
+/** Passes the notifications of the nodes on to the subscribers. Thread-safe. */
 public final class ReleaseNotifications implements NodeListener {
 
     /** Receives notifications on the threads of the nodes; see {@link NodeListener}. */
-    public interface Waiter {
+    public interface Subscriber {
 
         /** {@code waiters} is the number of notified engines, or 0 if unknown. */
         void released(int node, int waiters);
@@ -34,7 +34,7 @@ public final class ReleaseNotifications implements NodeListener {
     private final NodeGroup nodes;
     private final boolean enabled;
     private final Runnable whenAvailable;
-    private final Map<Resource, List<Waiter>> waiters = new ConcurrentHashMap<>();
+    private final Map<Resource, List<Subscriber>> subscribers = new ConcurrentHashMap<>();
 
     /** {@code whenAvailable} runs when a node votes again. */
     ReleaseNotifications(NodeGroup nodes, Runnable whenAvailable) {
@@ -43,29 +43,30 @@ public final class ReleaseNotifications implements NodeListener {
         this.whenAvailable = whenAvailable;
     }
 
-    public void add(Resource resource, Waiter waiter) {
-        waiters.merge(resource, List.of(waiter), ReleaseNotifications::joined);
-        confirm(resource); // last, so that the waiter gets the confirmation
+    public void add(Resource resource, Subscriber subscriber) {
+        subscribers.merge(resource, List.of(subscriber), ReleaseNotifications::joined);
+        confirm(resource); // last, so that the subscriber gets the confirmation
     }
 
-    /** Like {@link #add}, but uses the subscription of other waiters as it is. The waiter then gets no confirmation. */
-    void share(Resource resource, Waiter waiter) {
-        if (waiters.merge(resource, List.of(waiter), ReleaseNotifications::joined)
+    /** Like {@link #add}, but uses the subscription of other subscribers as it is. The subscriber then gets no confirmation. */
+    void share(Resource resource, Subscriber subscriber) {
+        if (subscribers
+                        .merge(resource, List.of(subscriber), ReleaseNotifications::joined)
                         .size()
                 == 1) {
             confirm(resource);
         }
     }
 
-    /** Subscribes, also a second time. Each node that can notify then calls {@link Waiter#watching}. */
+    /** Subscribes, also a second time. Each node that can notify then calls {@link Subscriber#watching}. */
     void confirm(Resource resource) {
         each(resource, Node::watch);
     }
 
-    public void remove(Resource resource, Waiter waiter) {
-        waiters.computeIfPresent(resource, (key, before) -> {
-            List<Waiter> after = new ArrayList<>(before);
-            after.remove(waiter);
+    public void remove(Resource resource, Subscriber subscriber) {
+        subscribers.computeIfPresent(resource, (key, before) -> {
+            List<Subscriber> after = new ArrayList<>(before);
+            after.remove(subscriber);
             if (after.isEmpty()) {
                 each(resource, Node::unwatch);
                 return null;
@@ -74,8 +75,8 @@ public final class ReleaseNotifications implements NodeListener {
         });
     }
 
-    private static List<Waiter> joined(List<Waiter> before, List<Waiter> more) {
-        List<Waiter> after = new ArrayList<>(before);
+    private static List<Subscriber> joined(List<Subscriber> before, List<Subscriber> more) {
+        List<Subscriber> after = new ArrayList<>(before);
         after.addAll(more);
         return List.copyOf(after);
     }
@@ -92,7 +93,7 @@ public final class ReleaseNotifications implements NodeListener {
 
     @Override
     public void available(Node node) {
-        waiters.values().forEach(each -> each.forEach(Waiter::available));
+        subscribers.values().forEach(each -> each.forEach(Subscriber::available));
         whenAvailable.run();
     }
 
@@ -103,17 +104,17 @@ public final class ReleaseNotifications implements NodeListener {
 
     @Override
     public void released(Node node, Resource resource, int notified) {
-        dispatch(node, resource, (waiter, number) -> waiter.released(number, notified));
+        dispatch(node, resource, (subscriber, number) -> subscriber.released(number, notified));
     }
 
     @Override
     public void taken(Node node, Resource resource, Answer.Present grant) {
-        dispatch(node, resource, (waiter, number) -> waiter.taken(number, grant));
+        dispatch(node, resource, (subscriber, number) -> subscriber.taken(number, grant));
     }
 
     @Override
     public void watching(Node node, Resource resource) {
-        dispatch(node, resource, Waiter::watching);
+        dispatch(node, resource, Subscriber::watching);
     }
 
     @Override
@@ -121,8 +122,8 @@ public final class ReleaseNotifications implements NodeListener {
         nodes.checked(nodes.all().indexOf(node), evidence);
     }
 
-    private void dispatch(Node node, Resource resource, ObjIntConsumer<Waiter> message) {
+    private void dispatch(Node node, Resource resource, ObjIntConsumer<Subscriber> message) {
         int number = nodes.all().indexOf(node);
-        waiters.getOrDefault(resource, List.of()).forEach(waiter -> message.accept(waiter, number));
+        subscribers.getOrDefault(resource, List.of()).forEach(subscriber -> message.accept(subscriber, number));
     }
 }

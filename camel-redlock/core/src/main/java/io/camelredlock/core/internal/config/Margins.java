@@ -2,7 +2,6 @@
 package io.camelredlock.core.internal.config;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.internal.time.Validity;
 import java.time.Duration;
 
@@ -13,7 +12,7 @@ public final class Margins {
 
     /** The part of this ttl that a holder does not use. Classic Redlock derives it from the ttl itself. */
     public static Duration drift(RedlockOptions options, Duration ttl) {
-        return options.takeover() == Takeover.CLASSIC ? Validity.drift(ttl, options.driftFactor()) : options.drift();
+        return options.takeover().mayWait() ? options.drift() : Validity.drift(ttl, options.driftFactor());
     }
 
     /** How far a fencing token may be ahead of a node's clock or behind it (S-F1). */

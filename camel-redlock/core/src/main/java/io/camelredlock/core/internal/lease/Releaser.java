@@ -6,7 +6,6 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Release;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.Guard;
@@ -96,7 +95,7 @@ final class Releaser implements Round.Handler {
     public boolean endsTerm(int node) {
         return lease.isTerm()
                 && lease.copies().full().get(node)
-                && nodes.options().takeover() != Takeover.CLASSIC;
+                && nodes.options().takeover().mayWait();
     }
 
     @Override

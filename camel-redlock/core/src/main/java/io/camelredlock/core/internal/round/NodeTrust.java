@@ -6,7 +6,6 @@ import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Vote;
@@ -99,9 +98,7 @@ public final class NodeTrust {
 
     /** The data set that voted. Classic Redlock does not distinguish data sets. */
     public Incarnation incarnation(Vote vote) {
-        return options.takeover() == Takeover.CLASSIC
-                ? Incarnation.UNKNOWN
-                : vote.answer().evidence().incarnation();
+        return options.takeover().mayWait() ? vote.answer().evidence().incarnation() : Incarnation.UNKNOWN;
     }
 
     /** Turns a grant into a failure if its mandate has expired, or if a loss of the node's data would go unnoticed. */
@@ -109,7 +106,7 @@ public final class NodeTrust {
         if (vote.kind() != Vote.Kind.GRANTED || !reliesOnKeptGrants(verb)) {
             return vote;
         }
-        if (options.takeover() == Takeover.CLASSIC || incarnation(vote).isKnown()) {
+        if (!options.takeover().mayWait() || incarnation(vote).isKnown()) {
             return mandates.checked(vote);
         }
         String why = vote.answer().evidence().neverClean();

@@ -2,7 +2,6 @@
 package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import java.time.Duration;
@@ -50,7 +49,7 @@ public final class TakeoverDelays {
         }
         TakeoverCause cause = worst.cause();
         if (cause == null
-                || (options.takeover() == Takeover.STRICT
+                || (TakeoverRule.alwaysWaits(options.takeover())
                         && worst.predecessorEndNanos().isEmpty())) {
             return new TakeoverDelay(
                     TakeoverCause.STRICT, left, true, "The option takeover is strict" + cost(true, left) + remedy());

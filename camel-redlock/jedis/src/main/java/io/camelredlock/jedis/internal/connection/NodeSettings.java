@@ -2,7 +2,6 @@
 package io.camelredlock.jedis.internal.connection;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.JedisOptions;
 import java.time.Duration;
@@ -54,7 +53,7 @@ public record NodeSettings(
 
     /** Whether replies must show that the server kept its data and a steady clock. */
     public boolean wantsEvidence() {
-        return engine.takeover() != Takeover.CLASSIC;
+        return engine.takeover().mayWait();
     }
 
     /** The longest wait for a reply (S-C2). */
@@ -85,7 +84,7 @@ public record NodeSettings(
 
     /** Refuses features that need a second key or the server's identity (S-N4). */
     private static void checkForProxy(RedlockOptions engine) {
-        if (engine.takeover() != Takeover.CLASSIC) {
+        if (engine.takeover().mayWait()) {
             throw refused("takeover", engine.takeover(), "classic", "a proxy hides whether a server lost its data");
         }
         if (engine.fencing()) {

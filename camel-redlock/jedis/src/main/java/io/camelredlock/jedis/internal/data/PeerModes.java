@@ -31,9 +31,9 @@ public final class PeerModes {
     /** A promoted replica may lack the latest notes, so the member remembers each for as long as a node keeps it. */
     public PeerModes(Takeover own, Duration lifeOfANote) {
         this.keepsTerms = own.keepsTerms();
-        this.advice = ", or did a moment ago; set takeover=" + (own == Takeover.ROLL_CALL ? "rollCall" : CONFIRMED)
+        this.advice = ", or did a moment ago; set takeover=" + (own.hasRollCall() ? "rollCall" : CONFIRMED)
                 + " on all members";
-        this.mayWait = own != Takeover.CLASSIC;
+        this.mayWait = own.mayWait();
         this.memoryNanos = lifeOfANote.toNanos();
     }
 

@@ -2,7 +2,6 @@
 package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Takeover;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class ProbeSchedule {
     /** {@code nowNanos} is a time before the connection opens. */
     public ProbeSchedule(@Nullable Duration addressLag, RedlockOptions engine, long nowNanos) {
         this.neverMoves = Duration.ZERO.equals(addressLag);
-        this.isClassic = engine.takeover() == Takeover.CLASSIC;
+        this.isClassic = !engine.takeover().mayWait();
         this.validityNanos = validity(engine.shortestMaxTtl()).toNanos();
         this.confirmedNanos = nowNanos;
         this.dueNanos = nowNanos + validityNanos / 2;

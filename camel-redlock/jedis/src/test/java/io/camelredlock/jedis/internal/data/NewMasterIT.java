@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the first member concludes from a server's statistics and replicas (S-T7, S-D4). It has only the manual's permissions. */
 @Tag("servers")
 @Tag("slow")
-final class ArrivalIT {
+final class NewMasterIT {
 
     private static final String MARKER = "redlock-node:marker";
     private static final String USER =
@@ -60,7 +60,8 @@ final class ArrivalIT {
         }
 
         assertThat(markedMillis(redis)).isLessThan(before - 1_000);
-        assertThat(Stream.of(used, reset, hiding).map(ArrivalIT::markedMillis)).allMatch(millis -> millis >= before);
+        assertThat(Stream.of(used, reset, hiding).map(NewMasterIT::markedMillis))
+                .allMatch(millis -> millis >= before);
     }
 
     @Test

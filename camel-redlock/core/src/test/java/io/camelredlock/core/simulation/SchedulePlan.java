@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodesForget whether nodes may lose their data, step their clocks and be replaced
  */
-public record Plan(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
+public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
 
     /** The plan with the faults that the mode tolerates. {@code extras} lists names; if it is empty, the seed draws them. */
-    static Plan of(long seed, Takeover takeover, String extras) {
+    static SchedulePlan of(long seed, Takeover takeover, String extras) {
         Set<Extra> chosen = extras.isEmpty() ? Extra.draw(seed) : Extra.parse(extras);
         if (takeover != Takeover.GUARDED) {
             chosen.remove(Extra.HEALTHY_MAJORITY);
@@ -33,7 +33,7 @@ public record Plan(long seed, Takeover takeover, boolean nodesForget, Set<Extra>
                 chosen.add(Extra.ELECTION);
             }
         }
-        return new Plan(seed, takeover, takeover != Takeover.CLASSIC, chosen);
+        return new SchedulePlan(seed, takeover, takeover != Takeover.CLASSIC, chosen);
     }
 
     /** The modes that keep terms concern one node, which is a Sentinel group, a moving address or a single server. */

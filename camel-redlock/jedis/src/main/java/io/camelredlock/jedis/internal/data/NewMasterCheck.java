@@ -20,7 +20,7 @@ import redis.clients.jedis.CommandArguments;
  * Collects what {@link AddressHistory} needs to judge the master that one connection has reached by a plain address (S-D4, S-T7).
  * Used by one thread at a time.
  */
-final class ArrivalCheck {
+final class NewMasterCheck {
 
     /** The spellings of this machine. Any other name may lead elsewhere tomorrow. */
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|(0{1,4}:){7}0{0,3}1");
@@ -42,7 +42,7 @@ final class ArrivalCheck {
     }
 
     /** {@code openedNanos} is a time before the connection opens. */
-    ArrivalCheck(
+    NewMasterCheck(
             AddressHistory history,
             NodeAddress address,
             MaintenanceCalls scripts,
