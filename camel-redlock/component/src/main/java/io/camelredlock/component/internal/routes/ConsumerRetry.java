@@ -90,8 +90,12 @@ public final class ConsumerRetry {
         }
     }
 
+    private MasterEndpoint endpoint() {
+        return (MasterEndpoint) Endpoints.withoutInterceptors(route.getEndpoint());
+    }
+
     private long pauseMillis() {
-        return pauseMillis(((MasterEndpoint) route.getEndpoint()).getComponent().getBackOffDelay(), attempts);
+        return pauseMillis(endpoint().getComponent().getBackOffDelay(), attempts);
     }
 
     /** Doubles camel-master's backOffDelay with each attempt. */
@@ -129,7 +133,7 @@ public final class ConsumerRetry {
     /** Each start may take long. camel-master would never stop a consumer that it has dropped meanwhile. */
     private void start(MasterRoute master, Consumer consumer) {
         if (isWanted(master)) {
-            ServiceHelper.startService(((MasterEndpoint) route.getEndpoint()).getEndpoint());
+            ServiceHelper.startService(endpoint().getEndpoint());
         }
         if (isWanted(master) && consumer.equals(MasterRoute.delegateOf(route))) {
             consumer.start();

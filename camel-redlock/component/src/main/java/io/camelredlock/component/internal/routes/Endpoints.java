@@ -9,6 +9,7 @@ import org.apache.camel.Component;
 import org.apache.camel.DelegateEndpoint;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
+import org.apache.camel.spi.InterceptSendToEndpoint;
 import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +40,18 @@ public final class Endpoints {
         return sourceOf(route.getEndpoint());
     }
 
-    /** Looks behind {@code master:} and every other endpoint that only delegates, such as {@code cron:}. */
+    /** Looks behind interceptors, {@code master:} and every other endpoint that only delegates, such as {@code cron:}. */
     public static Endpoint sourceOf(Endpoint endpoint) {
-        Endpoint inner = endpoint instanceof DelegateEndpoint outer ? outer.getEndpoint() : null;
-        return inner == null ? endpoint : sourceOf(inner);
+        Endpoint plain = withoutInterceptors(endpoint);
+        Endpoint inner = plain instanceof DelegateEndpoint outer ? outer.getEndpoint() : null;
+        return inner == null ? plain : sourceOf(inner);
+    }
+
+    /** {@code mockEndpoints} and {@code interceptSendToEndpoint} also wrap the endpoints that routes consume from. */
+    static Endpoint withoutInterceptors(Endpoint endpoint) {
+        return endpoint instanceof InterceptSendToEndpoint wrapper
+                ? withoutInterceptors(wrapper.getOriginalEndpoint())
+                : endpoint;
     }
 
     /** Whether the route begins with {@code master:}, under whatever name the application has registered it. */

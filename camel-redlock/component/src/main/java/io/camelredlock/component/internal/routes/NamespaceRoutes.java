@@ -112,7 +112,7 @@ public final class NamespaceRoutes {
         private Master() {}
 
         static boolean isEndpoint(Endpoint endpoint) {
-            return endpoint instanceof MasterEndpoint;
+            return Endpoints.withoutInterceptors(endpoint) instanceof MasterEndpoint;
         }
 
         static boolean isListener(Object listener) {
@@ -120,7 +120,7 @@ public final class NamespaceRoutes {
         }
 
         static String namespaceOf(Endpoint endpoint) {
-            return ((MasterEndpoint) endpoint).getNamespace();
+            return ((MasterEndpoint) Endpoints.withoutInterceptors(endpoint)).getNamespace();
         }
     }
 }

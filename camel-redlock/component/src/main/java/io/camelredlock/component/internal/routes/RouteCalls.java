@@ -64,7 +64,7 @@ public final class RouteCalls {
             found.add(Sign.FILTER);
         }
         if (step instanceof EndpointAware sender && sender.getEndpoint() != null) {
-            found.add(sender.getEndpoint());
+            found.add(Endpoints.withoutInterceptors(sender.getEndpoint()));
         } else if (step instanceof SetHeaderProcessor set && TickSource.HEADER.equals(set.getHeaderName())) {
             found.add(Sign.SETS_TIME);
         } else if (step instanceof Channel channel) {
