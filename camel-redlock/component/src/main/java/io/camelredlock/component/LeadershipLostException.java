@@ -12,8 +12,12 @@ public final class LeadershipLostException extends CamelException {
 
     /** Public so that you can test code that handles this exception. */
     public LeadershipLostException(String namespace, String routeId) {
+        this(namespace, routeId, "");
+    }
+
+    LeadershipLostException(String namespace, String routeId, String advice) {
         super("exchange refused: this member does not lead namespace '" + namespace + "', required by route '" + routeId
-                + "'");
+                + "'" + advice);
         this.namespace = namespace;
     }
 

@@ -80,9 +80,11 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         OptionalLong token = guard == null ? OptionalLong.empty() : guard.tokenFor(exchange);
         if (token.isEmpty()) {
             String of = guard == null ? "unknown" : guard.namespace();
+            boolean competes = guard == null || guard.views().peek(of).isPresent();
+            String advice = competes ? "" : ". Nothing on this member competes for that namespace. " + howToCompete(of);
             Leadership.pauseBeforeRefusal(route);
             // The exception alone would let the first step run, and the stop alone would look like success.
-            exchange.setException(new LeadershipLostException(of, route.getRouteId()));
+            exchange.setException(new LeadershipLostException(of, route.getRouteId(), advice));
             exchange.setRouteStop(true);
             return;
         }
@@ -99,11 +101,21 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
             return namespace;
         }
         List<String> found = NamespaceRoutes.namespacesOf(route).distinct().toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("route '" + route.getRouteId() + "' works under no"
+                    + " namespace. " + howToCompete("NAMESPACE") + ". If another route competes for the leadership,"
+                    + " set namespace on its RedlockLeadershipPolicy instead");
+        }
         if (found.size() != 1 || found.contains(NamespaceRoutes.UNREADABLE)) {
             throw new IllegalArgumentException("route '" + route.getRouteId() + "' works under the namespaces " + found
                     + ", not under exactly one: set namespace on its RedlockLeadershipPolicy");
         }
         return found.get(0);
+    }
+
+    private static String howToCompete(String namespace) {
+        return "Begin the route with master:, also in a test: replaceFromWith(\"master:" + namespace
+                + ":direct:test\")";
     }
 
     private static RedlockClusterService findService(CamelContext context) {
