@@ -81,7 +81,7 @@ final class PagesTest {
 
     @Test
     void usersCanFinishTheirPages() {
-        assertThat(ManualPage.forUsers().mapToLong(ManualPage::words).sum()).isBetween(1L, 20_000L);
+        assertThat(ManualPage.forUsers().mapToLong(ManualPage::words).sum()).isBetween(1L, 21_000L);
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.springframework.core.io.ClassPathResource;
 final class ReleasedApiTest {
 
     static Stream<String> releases() {
-        return Stream.of("0.1.0", "0.2.0", "0.3.0", "0.4.0");
+        return Stream.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0");
     }
 
     static Stream<String> jars() {
@@ -39,6 +39,7 @@ final class ReleasedApiTest {
 
     @ParameterizedTest
     @MethodSource("jars")
+    @ValueSource(strings = "0.5.0/starter-types")
     void keepsEveryReleasedMember(String jar) throws IOException {
         assertThat(breaks(released(jar))).isEmpty();
     }
@@ -52,7 +53,7 @@ final class ReleasedApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4.0")
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
     void keepsEveryOptionWithItsDefault(String release) throws Exception {
         assertThat(released(release + "/options").lines().filter(not(ReleasedOptions.onClassPath()::contains)))
                 .isEmpty();

@@ -108,7 +108,7 @@ final class BalancedJvmsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"V0_3_0", "V0_4_0"})
+    @EnumSource(names = {"V0_3_0", "V0_4_0", "V0_5_0"})
     @Tag("after-camel-4.14")
     void membersOfAReleaseShareAGroupWithTodaysDuringAnUpgradeAndARollBack(EarlierComponent release) throws Exception {
         String earlier = release.classPath();

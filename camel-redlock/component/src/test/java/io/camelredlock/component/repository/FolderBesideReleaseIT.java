@@ -23,7 +23,7 @@ final class FolderBesideReleaseIT extends TwoOnceMembers {
     Path folder;
 
     @ParameterizedTest
-    @EnumSource(names = {"V0_3_0", "V0_4_0"})
+    @EnumSource(names = {"V0_3_0", "V0_4_0", "V0_5_0"})
     void equalKeysExcludeEachOther(EarlierComponent release) throws Exception {
         // Each poll passes the files in the order of their names, so work on a later file proves that it skipped the
         // others.

@@ -35,7 +35,7 @@ final class RecipesBesideReleaseIT {
     @TestFactory
     List<DynamicTest> scenarios() {
         Scenarios scenarios = new Scenarios();
-        for (EarlierRelease release : List.of(EarlierRelease.V0_3_0, EarlierRelease.V0_4_0)) {
+        for (EarlierRelease release : List.of(EarlierRelease.V0_3_0, EarlierRelease.V0_4_0, EarlierRelease.V0_5_0)) {
             scenarios
                     .add(
                             release + ": one server",

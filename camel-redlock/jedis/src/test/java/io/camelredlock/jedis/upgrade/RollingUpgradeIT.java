@@ -5,6 +5,7 @@ import static io.camelredlock.jedis.upgrade.Deployment.safe;
 import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_2_0;
 import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_3_0;
 import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_4_0;
+import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_5_0;
 import static io.camelredlock.jedis.upgrade.PortableMember.LEADERSHIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +28,7 @@ final class RollingUpgradeIT {
     @TestFactory
     List<DynamicTest> scenarios() {
         Scenarios scenarios = new Scenarios();
-        for (EarlierRelease release : List.of(V0_2_0, V0_3_0, V0_4_0)) {
+        for (EarlierRelease release : List.of(V0_2_0, V0_3_0, V0_4_0, V0_5_0)) {
             scenarios
                     .add(
                             release + ": Sentinel",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** A member of 0.4.0 and today's read each other's records of ticks, with default options. */
+/** A released member and today's read each other's records of ticks, with default options. */
 @Tag("slow")
 @Tag("scenario")
 final class TickRecordsBesideReleaseIT {
@@ -21,15 +21,20 @@ final class TickRecordsBesideReleaseIT {
 
     @TestFactory
     List<DynamicTest> scenarios() {
-        return new Scenarios()
-                .add("one server", on(RedisNodes.builder().nodes(1)))
-                .add("three nodes", on(RedisNodes.builder()))
-                .add("Cluster", on(RedisNodes.builder().cluster()))
-                .tests();
+        Scenarios scenarios = new Scenarios();
+        for (EarlierRelease release : List.of(EarlierRelease.V0_4_0, EarlierRelease.V0_5_0)) {
+            scenarios
+                    .add(
+                            release + ": one server",
+                            on(release, RedisNodes.builder().nodes(1)))
+                    .add(release + ": three nodes", on(release, RedisNodes.builder()))
+                    .add(release + ": Cluster", on(release, RedisNodes.builder().cluster()));
+        }
+        return scenarios.tests();
     }
 
-    private static Scenarios.Scenario on(RedisNodes.Builder servers) {
-        return Deployment.of(EarlierRelease.V0_4_0, servers, deployment -> {
+    private static Scenarios.Scenario on(EarlierRelease release, RedisNodes.Builder servers) {
+        return Deployment.of(release, servers, deployment -> {
             Instant tick = Instant.now().truncatedTo(ChronoUnit.HOURS);
             VersionedMember released = deployment.released(TickRecordMember.class, "ttl=default");
             VersionedMember current = deployment.current(TickRecordMember.class, "ttl=default");

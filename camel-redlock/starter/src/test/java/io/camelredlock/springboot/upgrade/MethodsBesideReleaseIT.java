@@ -32,15 +32,15 @@ import org.apache.camel.CamelContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code @OncePerTick} through an upgrade from release 0.4.0, which also moves a nightly job, and through a roll-back. */
+/** {@code @OncePerTick} through an upgrade from a release, which also moves a nightly job, and through a roll-back. */
 @Tag("slow")
 @Tag("scenario")
 final class MethodsBesideReleaseIT {
 
-    private static final String RELEASE = "6f88bf561eaa05e06d0734834678df7d6f742872";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final List<String> FREQUENT = List.of("cron", "rate", "delay");
 
@@ -58,10 +58,11 @@ final class MethodsBesideReleaseIT {
         members.forEach(JvmProcess::close);
     }
 
-    @Test
-    void noTickRunsTwiceAndNoRunsOverlap(@TempDir Path folder) throws Exception {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"0.4.0, 6f88bf561eaa05e06d0734834678df7d6f742872", "0.5.0, 90cb39124963508b4aac180a6dcf2563af828c6a"})
+    void noTickRunsTwiceAndNoRunsOverlap(String release, String revision, @TempDir Path folder) throws Exception {
         String today = System.getProperty("java.class.path");
-        String released = compileRelease(folder, today);
+        String released = compileRelease(release, revision, folder, today);
         int night = ZonedDateTime.now(ZoneOffset.UTC).minusHours(3).getHour();
 
         JvmProcess old = start(released, night);
@@ -129,15 +130,15 @@ final class MethodsBesideReleaseIT {
     }
 
     /** Returns the class path of a released member. */
-    private static String compileRelease(Path folder, String today) throws Exception {
+    private static String compileRelease(String release, String revision, Path folder, String today) throws Exception {
         new ProcessBuilder(
                         "sh",
                         "-c",
-                        "git -C ../.. archive " + RELEASE + ":camel-redlock | tar -x -C \"$0\"",
+                        "git -C ../.. archive " + revision + ":camel-redlock | tar -x -C \"$0\"",
                         folder.toString())
                 .start()
                 .waitFor();
-        assumeTrue(Files.exists(folder.resolve("starter")), "needs release 0.4.0 from the git history");
+        assumeTrue(Files.exists(folder.resolve("starter")), "needs release " + release + " from the git history");
         Set<String> product = Stream.of(Redlock.class, JedisRedlock.class, RedlockAdmin.class, OncePerTick.class)
                 .map(type -> sourceOf(type).toString())
                 .collect(Collectors.toSet());
@@ -171,7 +172,13 @@ final class MethodsBesideReleaseIT {
     private static String optionalJars() throws IOException {
         Path camel = sourceOf(CamelContext.class).getParent();
         StringJoiner jars = new StringJoiner(File.pathSeparator);
-        for (String library : List.of("apache/camel/camel-quartz/" + camel.getFileName(), "quartz-scheduler", "crac")) {
+        for (String library : List.of(
+                "apache/camel/camel-quartz/" + camel.getFileName(),
+                "apache/camel/camel-jta/" + camel.getFileName(),
+                "apache/camel/camel-file/" + camel.getFileName(),
+                "../jakarta/transaction",
+                "quartz-scheduler",
+                "crac")) {
             try (Stream<Path> files = Files.walk(camel.resolve("../../../../" + library))) {
                 files.map(Path::toString)
                         .filter(file -> file.matches(".*\\d\\.jar"))
