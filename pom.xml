@@ -103,6 +103,7 @@
     <deploy-plugin.version>3.1.4</deploy-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+    <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
     <spotless-plugin.version>3.8.0</spotless-plugin.version>
@@ -395,6 +396,18 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>default-jar</id>
+              <configuration>
+                <archive>
+                  <manifestEntries>
+                    <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                  </manifestEntries>
+                </archive>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -465,6 +478,8 @@
             <configLocation>${maven.multiModuleProjectDirectory}/.checkstyle/checks.xml</configLocation>
             <suppressionsLocation>${maven.multiModuleProjectDirectory}/.checkstyle/suppressions.xml</suppressionsLocation>
             <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
+            <!-- Checkstyle cannot parse a module declaration. -->
+            <excludes>**/module-info.java</excludes>
             <includeTestSourceDirectory>true</includeTestSourceDirectory>
             <includeResources>false</includeResources>
             <includeTestResources>false</includeTestResources>
@@ -486,6 +501,51 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>licence</id>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                    <include>NOTICE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Java derives the same names from the files of earlier releases, so an application's "requires" keeps working. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>module-name</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>module.name</name>
+              <value>${project.artifactId}</value>
+              <regex>-</regex>
+              <replacement>.</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -604,6 +664,8 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>${javadoc-plugin.version}</version>
             <configuration>
+              <!-- A module name in the manifest would otherwise move the dependencies to the module path. -->
+              <legacyMode>true</legacyMode>
               <doclint>all,-missing</doclint>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
               <show>${javadoc.show}</show>
@@ -615,6 +677,30 @@
                 <id>javadoc</id>
                 <goals>
                   <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Adds a CycloneDX bill of materials to each module. It leaves out what the application provides. -->
+    <profile>
+      <id>sbom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>${cyclonedx-plugin.version}</version>
+            <configuration>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>makeBom</goal>
                 </goals>
               </execution>
             </executions>
