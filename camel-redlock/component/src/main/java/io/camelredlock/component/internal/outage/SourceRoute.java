@@ -1,33 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
+import io.camelredlock.component.internal.routes.RouteStop;
 import io.camelredlock.core.Ticker;
 import java.util.function.LongPredicate;
 import org.apache.camel.Route;
-import org.apache.camel.Service;
-import org.apache.camel.StatefulService;
-import org.apache.camel.spi.ShutdownPrepared;
 import org.apache.camel.spi.ShutdownStrategy;
-import org.apache.camel.support.service.ServiceHelper;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A route that consumes from a {@link Source}. It is a service of that route, because only those hear of a stop before
- * Camel waits for the exchanges. A suspended consumer proves nothing: a throttling policy suspends it too. Thread-safe.
- */
-final class SourceRoute implements Service, ShutdownPrepared {
-
-    private enum Asked {
-        TO_RUN,
-        TO_SUSPEND,
-        TO_STOP
-    }
+/** A route that consumes from a {@link Source}. Thread-safe. */
+final class SourceRoute {
 
     private final Route route;
     private final OutageOutlook outlook;
     private final Terms terms;
     private final Origins origins;
-    private volatile Asked asked = Asked.TO_RUN;
 
     SourceRoute(Route route, OutageOutlook outlook) {
         this.route = route;
@@ -61,19 +48,6 @@ final class SourceRoute implements Service, ShutdownPrepared {
                 : limit.orShorter(outlook.ofTransactions().runningSince(transaction));
     }
 
-    /** Camel refills the list of services at a restart, and starts the consumer again if it aborts a stop. */
-    void consumerStarts() {
-        asked = Asked.TO_RUN;
-        if (!route.getServices().contains(this)) {
-            route.getServices().add(this);
-        }
-    }
-
-    @Override
-    public void prepareShutdown(boolean suspendOnly, boolean forced) {
-        asked = suspendOnly ? Asked.TO_SUSPEND : Asked.TO_STOP;
-    }
-
     /** Tells one exchange, given the time in nanoseconds, whether a stop has ended its wait. */
     LongPredicate watchStop() {
         return new LongPredicate() {
@@ -97,15 +71,12 @@ final class SourceRoute implements Service, ShutdownPrepared {
 
     /** camel-master stops its consumer without a time-out, and cannot start the next one until then. */
     private boolean endsWait(@Nullable Long sinceTerm) {
-        if (isStopping(route.getProcessor())) {
-            return true; // Camel would reject the next step
+        if (RouteStop.rejectsSteps(route)) {
+            return true;
         }
-        boolean isClosing = isStopping(route.getConsumer());
+        boolean isClosing = RouteStop.closesConsumer(route);
         if (outlook.returnsAtStop()) {
-            return isClosing
-                    || sinceTerm != null
-                    || asked == Asked.TO_STOP
-                    || (asked == Asked.TO_SUSPEND && !ServiceHelper.isStarted(route.getConsumer()));
+            return isClosing || sinceTerm != null || RouteStop.of(route) != RouteStop.RUNNING;
         }
         ShutdownStrategy shutdown = route.getCamelContext().getShutdownStrategy();
         return (isClosing && shutdown.isTimeoutOccurred())
@@ -113,14 +84,4 @@ final class SourceRoute implements Service, ShutdownPrepared {
                         && sinceTerm >= shutdown.getTimeUnit().toNanos(shutdown.getTimeout())
                         && !new Source(route.getEndpoint()).skipsAfterTerm(route));
     }
-
-    private static boolean isStopping(@Nullable Object service) {
-        return service instanceof StatefulService known && (known.isStopping() || known.isStopped());
-    }
-
-    @Override
-    public void start() {}
-
-    @Override
-    public void stop() {}
 }

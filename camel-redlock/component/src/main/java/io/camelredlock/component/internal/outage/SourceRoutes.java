@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
+import io.camelredlock.component.internal.routes.RouteStop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
@@ -117,7 +117,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
     @Override
     public void onServiceAdd(CamelContext context, Service added, @Nullable Route route) {
         if (route != null && added.equals(route.getConsumer())) {
-            Optional.ofNullable(byId.get(route.getRouteId())).ifPresent(SourceRoute::consumerStarts);
+            RouteStop.watch(route);
         }
     }
 }

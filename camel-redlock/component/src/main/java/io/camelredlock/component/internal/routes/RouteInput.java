@@ -50,7 +50,7 @@ final class RouteInput {
     }
 
     boolean isStopping() {
-        return stopping;
+        return RouteStop.isDue(route);
     }
 
     /** Takes effect at the next {@link #advance}. */

@@ -41,8 +41,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
-import org.apache.camel.StatefulService;
-import org.apache.camel.spi.ShutdownStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,16 +127,16 @@ public final class TickStep implements EndpointStep {
         }
         CompletableFuture<Optional<JobRun>> turn =
                 askForTurn(job, Instant.ofEpochMilli(time), call, exchange, isScheduled);
-        BooleanSupplier stopping = stopping(exchange, from);
+        TickRoutes routes = new TickRoutes(exchange, from);
         QuartzThreads.release(exchange);
-        atStop(job.engine(), stopping, turn::isDone, () -> turn.complete(Optional.empty()));
+        atStop(job.engine(), routes::endWait, turn::isDone, () -> turn.complete(Optional.empty()));
         return new StepResult.Pending(
                 turn.exceptionallyCompose(failure -> explain(failure, job.engine(), resource))
                         .handleAsync(
                                 (run, failure) -> resumed -> {
                                     resumed.getMessage().setHeader(RedlockConstants.TICK, time);
                                     if (failure == null && run.isPresent()) {
-                                        hold(resumed, job, run.get(), stopping);
+                                        hold(resumed, job, run.get(), routes);
                                     } else {
                                         end(resumed, resource, failure);
                                     }
@@ -188,21 +186,17 @@ public final class TickStep implements EndpointStep {
         }
     }
 
-    private void hold(Exchange exchange, TickJobs.Job job, JobRun run, BooleanSupplier stopping) {
+    private void hold(Exchange exchange, TickJobs.Job job, JobRun run, TickRoutes routes) {
         running.add(run);
         // A platform may kill the process before Camel's shutdown timeout has passed.
         atStop(
                 job.engine(),
-                stopping,
+                routes::areStopping,
                 () -> !running.contains(run) || !run.lease().isValid(),
                 run::announceStop);
         String resource = job.recipe().status().name();
-        ShutdownStrategy shutdown = exchange.getContext().getShutdownStrategy();
         LockPurpose.Ending ending = (outcome, failure, cutShort) -> {
-            // A forced stop ends loops and splits early, and not each of them leaves an exception behind.
-            boolean isStopped =
-                    stopping.getAsBoolean() && (outcome != WorkEnd.Outcome.DONE || shutdown.isForceShutdown());
-            CompletionStage<Void> written = isStopped
+            CompletionStage<Void> written = routes.haveCutOff(outcome, failure)
                     ? run.cutOff("Camel stopped its route before the work had ended")
                     : complete(run, outcome, failure, cutShort);
             written.toCompletableFuture().join();
@@ -261,20 +255,5 @@ public final class TickStep implements EndpointStep {
                 atStop(engine, stopping, over, action);
             }
         });
-    }
-
-    private static BooleanSupplier stopping(Exchange exchange, @Nullable Route from) {
-        CamelContext context = exchange.getContext();
-        Route own = exchange.getUnitOfWork() == null
-                ? null
-                : exchange.getUnitOfWork().getRoute();
-        return () -> context.isStopping() || context.isStopped() || isStopping(from) || isStopping(own);
-    }
-
-    private static boolean isStopping(@Nullable Route route) {
-        return route != null
-                && route.getConsumer() instanceof StatefulService consumer
-                && !consumer.isStarted()
-                && !consumer.isStarting();
     }
 }
