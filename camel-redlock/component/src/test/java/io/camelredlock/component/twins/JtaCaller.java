@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.twins;
 
+import io.camelredlock.component.fixture.Narayana;
 import io.camelredlock.component.twins.shop.CommitVeto;
 import io.camelredlock.component.twins.shop.Rows;
 import io.camelredlock.component.twins.shop.Run;
@@ -8,7 +9,6 @@ import io.camelredlock.component.twins.shop.TwinCase;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.sql.Connection;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,14 +23,7 @@ import org.h2.jdbcx.JdbcDataSource;
 /** Writes to H2 over XA, in {@code transacted()} of camel-jta on Narayana. Spring has no part in it. */
 final class JtaCaller extends RouteCaller {
 
-    static {
-        for (String store : List.of("", "communicationStore.", "stateStore.")) {
-            System.setProperty("ObjectStoreEnvironmentBean." + store + "objectStoreDir", "target/narayana");
-        }
-        System.setProperty("CoordinatorEnvironmentBean.transactionStatusManagerEnable", "false");
-    }
-
-    private final TransactionManager manager = com.arjuna.ats.jta.TransactionManager.transactionManager();
+    private final TransactionManager manager = Narayana.manager();
     private final JdbcDataSource database = new JdbcDataSource();
     private final Map<Transaction, Connection> enlisted = new ConcurrentHashMap<>();
 

@@ -186,15 +186,17 @@ public final class ComponentLocks {
     }
 
     ExchangeLock register(Lease lease, LockPurpose purpose, LockSettings settings) {
-        return register(
-                lease,
-                purpose,
-                new Terms(
-                        settings.getScope(),
-                        settings.getOnLost(),
-                        minimum(settings.getMinHold()),
-                        settings.getMaxHold(),
-                        settings.isHoldUntilCommit()));
+        return register(lease, purpose, terms(settings));
+    }
+
+    /** Starts the time of minHold. */
+    Terms terms(LockSettings settings) {
+        return new Terms(
+                settings.getScope(),
+                settings.getOnLost(),
+                minimum(settings.getMinHold()),
+                settings.getMaxHold(),
+                settings.isHoldUntilCommit());
     }
 
     private ExchangeLock register(Lease lease, LockPurpose purpose, Terms terms) {
@@ -286,12 +288,11 @@ public final class ComponentLocks {
     }
 
     private CompletionStage<?> minimum(long millis) {
-        CompletableFuture<?> over = new CompletableFuture<>();
         if (millis <= 0) {
-            over.complete(null);
-        } else {
-            engine.get().schedule(Duration.ofMillis(millis), () -> over.complete(null));
+            return Terms.NO_MIN_HOLD;
         }
+        CompletableFuture<?> over = new CompletableFuture<>();
+        engine.get().schedule(Duration.ofMillis(millis), () -> over.complete(null));
         return over;
     }
 

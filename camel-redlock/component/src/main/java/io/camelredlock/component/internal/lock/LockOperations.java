@@ -61,10 +61,12 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
                 && settings.getScope() == RedlockScope.exchange
                 && call.operation() != RedlockOperation.oncePerTick;
         Optional<ExchangeLock> lent = isPlainLock
-                ? kept.borrow(call.resources(), locks::sharesEngineWith, settings.getOnLost(), settings.getMaxHold())
+                ? kept.borrow(
+                        call.resources(), locks::sharesEngineWith, settings.getMaxHold(), () -> locks.terms(settings))
                 : Optional.empty();
         if (lent.isEmpty()) {
-            kept.release(call.resources(), locks::sharesEngineWith);
+            boolean waits = !call.request(locks.redlock(), settings).timeout().isZero();
+            kept.release(call.resources(), locks::sharesEngineWith, waits);
         }
         return lent.map(lock -> done(borrower -> ComponentLocks.give(lock, borrower)));
     }

@@ -38,12 +38,13 @@ public final class ExchangeLock {
     /** How a lock is held. {@code minHold} completes when the lock may be released, and {@code maxHold} is in milliseconds. */
     public record Terms(
             RedlockScope scope, OnLost onLost, CompletionStage<?> minHold, long maxHold, boolean untilCommit) {
+        public static final CompletionStage<?> NO_MIN_HOLD = CompletableFuture.completedFuture(null);
         public static final Terms PASSED = borrowed(RedlockScope.manual, OnLost.ignore);
         public static final Terms GUARDED = borrowed(RedlockScope.exchange, OnLost.fail);
 
         /** The terms for a lease that somebody else has acquired. */
         static Terms borrowed(RedlockScope scope, OnLost onLost) {
-            return new Terms(scope, onLost, CompletableFuture.completedStage(null), 0, false);
+            return new Terms(scope, onLost, NO_MIN_HOLD, 0, false);
         }
     }
 
@@ -73,6 +74,7 @@ public final class ExchangeLock {
     /** Set if a transaction has lent the lease. Completing it takes the place of a release. */
     private volatile @Nullable CompletableFuture<Release> loan;
 
+    private volatile @Nullable CompletableFuture<Release> sentRelease;
     private volatile boolean ofCompletion;
     private volatile boolean lossReported;
     private volatile boolean kept;
@@ -169,6 +171,10 @@ public final class ExchangeLock {
         return entries;
     }
 
+    boolean hasMinHold() {
+        return !Terms.NO_MIN_HOLD.equals(terms.minHold());
+    }
+
     public boolean isWithinMinHold() {
         return !terms.minHold().toCompletableFuture().isDone();
     }
@@ -219,10 +225,9 @@ public final class ExchangeLock {
     }
 
     /** Returns a lock on the same lease for a later exchange. Its end completes the future, and releases nothing. */
-    ExchangeLock lend(List<String> names, OnLost onLost, CompletableFuture<Release> returned) {
+    ExchangeLock lend(List<String> names, Terms ofBorrower, CompletableFuture<Release> returned) {
         LockPurpose part = new LockPurpose(purpose.kind(), names, purpose.ending());
-        ExchangeLock lent = new ExchangeLock(
-                lease, part, Terms.borrowed(RedlockScope.exchange, onLost), engine, ticker, onReleased);
+        ExchangeLock lent = new ExchangeLock(lease, part, ofBorrower, engine, ticker, onReleased);
         lent.loan = returned;
         return lent;
     }
@@ -245,7 +250,7 @@ public final class ExchangeLock {
 
     /** Ends the lock for its exchange now, and releases the lease after the event. */
     void releaseAfter(CompletionStage<?> event) {
-        end(held -> event.thenCompose(over -> held.releaseAsync(Runnable::run)));
+        end(() -> event.thenCompose(over -> sendRelease(Runnable::run)));
     }
 
     /** The same, after the work that {@link #beginWork} has begun. */
@@ -267,19 +272,31 @@ public final class ExchangeLock {
 
     /** Releases the lock and delivers the result on the executor. */
     public CompletionStage<Release> release(Executor threads) {
-        return end(held -> held.releaseAsync(threads));
+        return end(() -> sendRelease(threads));
     }
 
-    private CompletionStage<Release> end(Function<Lease, CompletionStage<Release>> release) {
+    private CompletionStage<Release> sendRelease(Executor threads) {
+        CompletableFuture<Release> sent = lease.releaseAsync(threads).toCompletableFuture();
+        sentRelease = sent;
+        return sent;
+    }
+
+    /** Returns null while the release is put off. */
+    @Nullable
+    CompletableFuture<Release> sentRelease() {
+        return sentRelease;
+    }
+
+    private CompletionStage<Release> end(Supplier<CompletionStage<Release>> release) {
         ended = true;
         CompletableFuture<Release> returned = loan;
         if (returned != null) {
-            returned.complete(Release.RELEASED);
+            terms.minHold().thenRun(() -> returned.complete(Release.RELEASED));
             return returned;
         }
         return terms.minHold().thenCompose(over -> {
             boolean isLossLogged = lease.loss().isPresent(); // the engine logs each loss that it notices
-            return release.apply(lease).whenComplete((result, failure) -> released(result, failure, isLossLogged));
+            return release.get().whenComplete((result, failure) -> released(result, failure, isLossLogged));
         });
     }
 

@@ -292,10 +292,11 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
         abandonIfStillWorking(exchange);
         owner = null;
         boolean hadNamedLock = false;
+        ReleasePace pace = new ReleasePace();
         for (ExchangeLock lock : held.all()) {
             if (!lock.isManual()) {
                 hadNamedLock |= !lock.isEnded() && !lock.purpose().names().isEmpty();
-                LockEnd.atCompletion(lock, exchange);
+                LockEnd.atCompletion(lock, exchange, pace);
             }
         }
         if (hadNamedLock) {

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.work;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.camelredlock.component.OnLost;
 import io.camelredlock.component.internal.routes.Copies;
 import io.camelredlock.component.internal.routes.ExchangeState;
 import io.camelredlock.core.Release;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * for an exchange that has moved to another thread while this one waits for it.
  */
 public final class KeptLocks {
+
+    /** The number of kept locks at which the log warns. */
+    private static final int MANY = 1_000;
 
     private static final ThreadLocal<@Nullable KeptLocks> OF_THREAD = new ThreadLocal<>();
     private static final ExchangeState<Caller> CALLER = new ExchangeState<>("CamelRedlockKept");
@@ -41,7 +44,11 @@ public final class KeptLocks {
         /** Completes when the latest borrower has ended. */
         private volatile CompletableFuture<Release> returned = CompletableFuture.completedFuture(Release.RELEASED);
 
+        /** The lock as the latest exchange has held it, which may have asked for minHold. */
+        private volatile ExchangeLock latest;
+
         Kept(ExchangeLock lock) {
+            this.latest = lock;
             this.lock = lock;
         }
     }
@@ -49,6 +56,8 @@ public final class KeptLocks {
     /** A name has several entries if several engines lock it. */
     @GuardedBy("this")
     private final Map<String, List<Kept>> byName = new HashMap<>();
+
+    private final ReleasePace pace = new ReleasePace();
 
     private KeptLocks() {}
 
@@ -58,17 +67,26 @@ public final class KeptLocks {
         OF_THREAD.set(locks);
         Kept kept = new Kept(lock);
         lock.keptBy(Thread.currentThread());
-        locks.add(kept);
+        if (locks.add(kept)) {
+            ShapeWarnings.transactionKeepsManyLocks(lock.origin().route(), MANY);
+        }
+        if (transaction.isReadOnly()) {
+            ShapeWarnings.readOnlyTransactionKeepsLock(
+                    lock.origin().route(), lock.purpose().names());
+        }
         lock.releaseAfter(kept.freed.thenCompose(free -> kept.returned));
-        transaction.afterEnd(() -> locks.free(kept));
+        transaction.whenLocksEnd(() -> locks.free(kept));
     }
 
-    private synchronized void add(Kept kept) {
+    /** Returns whether this lock has made them many. */
+    private synchronized boolean add(Kept kept) {
+        int before = byName.size();
         kept.lock
                 .purpose()
                 .names()
                 .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>(1))
                         .add(kept));
+        return before < MANY && byName.size() >= MANY;
     }
 
     private void free(Kept kept) {
@@ -80,7 +98,9 @@ public final class KeptLocks {
                 OF_THREAD.remove();
             }
         }
-        kept.freed.complete(null);
+        if (kept.freed.complete(null)) {
+            pace.after(kept.lock);
+        }
     }
 
     /** Lets the exchange remember the locks of this thread, because the step may move it to another one. */
@@ -107,27 +127,32 @@ public final class KeptLocks {
 
     /**
      * Lends a kept lock that covers the names to one exchange at a time. It lends none that has less than half of the
-     * caller's {@code maxHold} left, because the calls of a long transaction would then fail.
+     * caller's {@code maxHold} left, because the calls of a long transaction would then fail. Nor does it lend one
+     * with {@code minHold}, which is there to keep the next call out.
      */
     public synchronized Optional<ExchangeLock> borrow(
-            List<String> names, Predicate<ExchangeLock> onEngine, OnLost onLost, long maxHold) {
+            List<String> names, Predicate<ExchangeLock> onEngine, long maxHold, Supplier<ExchangeLock.Terms> terms) {
         for (Kept kept : named(names.subList(0, 1))) {
             ExchangeLock lock = kept.lock;
             boolean fits = lock.purpose().kind() == LockPurpose.Kind.LOCK
                     && lock.purpose().names().containsAll(names)
+                    && !kept.latest.hasMinHold()
                     && onEngine.test(lock);
             boolean lasts = lock.lease().isValid() && lock.holdLeft() >= maxHold / 2;
             if (fits && lasts && kept.returned.isDone() && equals(OF_THREAD.get())) {
                 kept.returned = new CompletableFuture<>();
-                return Optional.of(lock.lend(names, onLost, kept.returned));
+                kept.latest = lock.lend(names, terms.get(), kept.returned);
+                return Optional.of(kept.latest);
             }
         }
         return Optional.empty();
     }
 
-    /** Releases the kept locks that the exchange needs but cannot borrow. */
-    public void release(List<String> names, Predicate<ExchangeLock> onEngine) {
-        named(names).stream().filter(kept -> onEngine.test(kept.lock)).forEach(this::freeEarly);
+    /** Releases the kept locks that the exchange needs but cannot borrow, unless minHold refuses it anyway. */
+    public void release(List<String> names, Predicate<ExchangeLock> onEngine, boolean waits) {
+        named(names).stream()
+                .filter(kept -> onEngine.test(kept.lock) && (waits || !kept.latest.isWithinMinHold()))
+                .forEach(this::freeEarly);
     }
 
     /** Call this before the exchange waits for a lock, permit, key or tick that somebody else has. */

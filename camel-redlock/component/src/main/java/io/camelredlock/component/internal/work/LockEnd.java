@@ -49,9 +49,10 @@ public final class LockEnd {
     }
 
     /** Ends the lock with its exchange. */
-    static void atCompletion(ExchangeLock lock, Exchange exchange) {
+    static void atCompletion(ExchangeLock lock, Exchange exchange, ReleasePace pace) {
         if (lock.needsRelease() && !(lock.purpose().isOfLockStep() && leaveToTransaction(lock, exchange))) {
             lock.releaseAfterWork();
+            pace.after(lock);
         }
     }
 

@@ -24,6 +24,8 @@ public final class ShapeWarnings extends LifecycleStrategySupport {
     private static final Set<Route> WARNED_OF_PERMITS = routes();
     private static final Set<Route> WARNED_OF_COMMIT = routes();
     private static final Set<Route> WARNED_OF_WAIT = routes();
+    private static final Set<Route> WARNED_OF_READ_ONLY = routes();
+    private static final Set<Route> WARNED_OF_MANY = routes();
 
     public ShapeWarnings() {}
 
@@ -71,10 +73,32 @@ public final class ShapeWarnings extends LifecycleStrategySupport {
             LOG.warn(
                     "The lock {} of route '{}' is released before its transaction has ended, so the next holder may read"
                             + " old data. Either the transaction is about to wait, and keeping the lock could deadlock, or"
-                            + " it needs the lock again after half of maxHold. Acquire all its locks in one step with"
-                            + " separator, or keep the transaction short. This warning appears once for each route",
+                            + " it needs the lock again after minHold or half of maxHold. Acquire all its locks in one"
+                            + " step with separator, or keep the transaction short. This warning appears once for each route",
                     SafeText.line(names),
                     route.getRouteId());
+        }
+    }
+
+    static void readOnlyTransactionKeepsLock(@Nullable Route route, List<String> names) {
+        if (route != null && WARNED_OF_READ_ONLY.add(route)) {
+            LOG.warn(
+                    "A read-only transaction keeps the lock {} of route '{}' until it ends, because it could still write."
+                            + " If the lock protects nothing in that transaction, set holdUntilCommit=false on the step or"
+                            + " policy. This warning appears once for each route",
+                    SafeText.line(names),
+                    route.getRouteId());
+        }
+    }
+
+    static void transactionKeepsManyLocks(@Nullable Route route, int count) {
+        if (route != null && WARNED_OF_MANY.add(route)) {
+            LOG.warn(
+                    "A transaction that calls route '{}' keeps {} locks or more until it ends, and this member must extend"
+                            + " them all. Commit in smaller batches, or set holdUntilCommit=false on the step or policy."
+                            + " This warning appears once for each route",
+                    route.getRouteId(),
+                    count);
         }
     }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
+import java.lang.reflect.Field;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
 
 /** Asks Spring for the transaction of the calling thread. The JVM loads this class only if the application has spring-tx. */
 final class SpringTransactions {
@@ -29,6 +31,7 @@ final class SpringTransactions {
         Reporter reporter = CURRENT.get();
         if (reporter == null || reporter.transaction.hasEnded()) {
             reporter = new Reporter();
+            reporter.transaction.setReadOnly(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             TransactionSynchronizationManager.registerSynchronization(reporter);
             CURRENT.set(reporter);
         }
@@ -38,6 +41,22 @@ final class SpringTransactions {
     static boolean areReportedBy(@Nullable Object manager) {
         return manager instanceof AbstractPlatformTransactionManager spring
                 && spring.getTransactionSynchronization() != AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
+    }
+
+    /**
+     * Spring also calls afterCommit when it has only joined a JTA transaction, which commits later. Hibernate brings the JTA
+     * API to applications that never use it, so this looks for proof of a local transaction.
+     */
+    private static boolean isCommitCertain() {
+        return !Transactions.HAS_JTA
+                || TransactionSynchronizationManager.getResourceMap().values().stream()
+                        .anyMatch(SpringTransactions::hasLocalTransaction);
+    }
+
+    /** Only Spring's managers for JDBC and JPA set this flag, which has no public getter. Without it, locks end later. */
+    private static boolean hasLocalTransaction(Object resource) {
+        Field flag = ReflectionUtils.findField(resource.getClass(), "transactionActive", boolean.class);
+        return flag != null && flag.trySetAccessible() && Boolean.TRUE.equals(ReflectionUtils.getField(flag, resource));
     }
 
     /** Passes Spring's callbacks on to one transaction. */
@@ -79,6 +98,15 @@ final class SpringTransactions {
         @Override
         public void beforeCompletion() {
             suspend();
+        }
+
+        /** Resumes, so that a lock which a later listener takes is not kept either. */
+        @Override
+        public void afterCommit() {
+            if (isCommitCertain()) {
+                resume();
+                transaction.endLocks();
+            }
         }
 
         @Override

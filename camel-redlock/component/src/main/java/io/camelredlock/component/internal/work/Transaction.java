@@ -21,7 +21,9 @@ final class Transaction {
     @GuardedBy("this")
     private final List<Consumer<Result>> watchers = new ArrayList<>();
 
-    private final CompletableFuture<Result> ended = new CompletableFuture<>();
+    private final CompletableFuture<?> locksEnded = new CompletableFuture<>();
+    private volatile boolean ended;
+    private volatile boolean readOnly;
 
     @GuardedBy("this")
     private boolean closed;
@@ -37,25 +39,39 @@ final class Transaction {
         watcher.accept(Result.ROLLED_BACK);
     }
 
-    /** Runs the action after all watchers, so that a key is marked before the lock around it is released. */
     @SuppressWarnings("FutureReturnValueIgnored") // A release logs its own failure.
-    void afterEnd(Runnable release) {
-        ended.thenRun(release);
+    void whenLocksEnd(Runnable release) {
+        locksEnded.thenRun(release);
+    }
+
+    /** Call this as soon as the commit is certain. Keys and ticks still wait for {@link #end}. */
+    void endLocks() {
+        locksEnded.complete(null);
+    }
+
+    void setReadOnly(boolean value) {
+        readOnly = value;
+    }
+
+    boolean isReadOnly() {
+        return readOnly;
     }
 
     boolean hasEnded() {
-        return ended.isDone();
+        return ended;
     }
 
+    /** Marks the keys first, so that the next holder of a lock around them need not wait for them. */
     void end(Result result) {
         EndBatch.end(close(), watcher -> watcher.accept(result));
-        ended.complete(result);
+        ended = true;
+        endLocks();
     }
 
     /** Lets everything wait for the outer transaction instead, of which this one was only a part. */
     void join(Transaction outer) {
         close().forEach(outer::watch);
-        outer.afterEnd(() -> ended.complete(Result.PASSED));
+        outer.whenLocksEnd(() -> end(Result.PASSED));
     }
 
     synchronized int savepoint() {

@@ -19,7 +19,7 @@ public final class Transactions {
 
     private static final boolean HAS_SPRING =
             Libraries.has("org.springframework.transaction.support.TransactionSynchronizationManager");
-    private static final boolean HAS_JTA = Libraries.has("jakarta.transaction.TransactionManager");
+    static final boolean HAS_JTA = Libraries.has("jakarta.transaction.TransactionManager");
 
     private Transactions() {}
 
