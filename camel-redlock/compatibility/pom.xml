@@ -216,6 +216,41 @@
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
+      <artifactId>camel-catalog</artifactId>
+      <version>${camel.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-aws2-sqs</artifactId>
+      <version>${camel.elsewhere}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Artemis brings its own Netty, and Spring its own bridge for Commons Logging. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>commons-logging</groupId>
+          <artifactId>commons-logging</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.elasticmq</groupId>
+      <artifactId>elasticmq-rest-sqs_2.13</artifactId>
+      <version>1.6.14</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.elasticmq</groupId>
+          <artifactId>elasticmq-persistence-sql_2.13</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
       <artifactId>camel-http</artifactId>
       <scope>test</scope>
     </dependency>
