@@ -28,10 +28,10 @@ public record LockWait(ComponentLocks locks, LockSettings settings, Executor res
         AtomicReference<String> holder = new AtomicReference<>();
         Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine =
                 sent -> ask(sent, resultThreads, holder::set);
-        Optional<CompletableFuture<Optional<Lease>>> patient =
-                call.timeout() == null && !request.timeout().isZero()
-                        ? locks.holdBack().acquire(exchange, new Acquisition(request, engine, resultThreads))
-                        : Optional.empty();
+        Optional<CompletableFuture<Optional<Lease>>> patient = call.timeout() == null
+                        && !request.timeout().isZero()
+                ? locks.holdBack().acquire(exchange, new Acquisition(request, !hasPermits(), engine, resultThreads))
+                : Optional.empty();
         CompletableFuture<Optional<Lease>> acquiring = patient.orElseGet(() -> engine.apply(request));
         // After another lock step, this may be one of the threads that deliver the locks.
         boolean keepsThread = patient.isPresent() && locks.holdBack().isCrowded() && !StepErrors.hasMetLock(exchange);

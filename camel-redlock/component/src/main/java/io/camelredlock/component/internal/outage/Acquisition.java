@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for a lock or a permit, which can be sent more than once.
  *
+ * @param isExclusive false for a permit, whose holders work side by side and so have no order
  * @param engine sends a request, and completes its future on {@code threads}
  */
 public record Acquisition(
-        LeaseRequest request, Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine, Executor threads) {
+        LeaseRequest request,
+        boolean isExclusive,
+        Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine,
+        Executor threads) {
 
     /** Calls back once, also after a withdrawal, because the lease may have arrived by then. */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback gets the failure

@@ -9,9 +9,11 @@ import io.camelredlock.core.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +42,10 @@ import org.slf4j.LoggerFactory;
  * <p>The backlog of an outage may need longer than the timeout to pass through one lock. While the room catches up, a
  * waiter therefore gets a new timeout as long as other waiters have got its lock meanwhile.
  *
+ * <p>The engine serves the requests for one lock in the order in which they reach it, so a waiter that asks again would
+ * lose its place. The later waiters of its lock are therefore parked with it. Requests can still cross on their way to
+ * the engine, so a waiter that gets a lock ahead of an earlier, delayed one gives it back and asks again.
+ *
  * <p>Decisions are made under this object's lock. They yield actions, which run outside it, because they may continue a
  * route.
  */
@@ -66,6 +72,10 @@ final class WaitingRoom {
 
     @GuardedBy("this")
     private final NavigableSet<Waiter> parked = new TreeSet<>(Comparator.comparingLong(waiter -> waiter.number));
+
+    /** For each lock, the numbers of the waiters that have been held back or parked. Empty while Redis is well. */
+    @GuardedBy("this")
+    private final Map<List<Resource>, NavigableSet<Long>> delayed = new HashMap<>();
 
     /** The locks that waiters have got since the last look, while the room catches up. */
     @GuardedBy("this")
@@ -118,6 +128,9 @@ final class WaitingRoom {
             }
             boolean mayAsk = parked.isEmpty() && (outage == null || asking.size() < BATCH);
             parked.add(waiter);
+            if (!mayAsk) {
+                keepPlace(waiter);
+            }
             if (outage != null) {
                 hold(waiter, outage);
                 // The parts of a split must not delay a stop by one look or one request each.
@@ -183,16 +196,40 @@ final class WaitingRoom {
         asking.remove(waiter);
         if (failure != null
                 ? excusesFailure(waiter, attempt, failure)
-                : lease.isEmpty() && excusesTimeout(waiter, attempt)) {
-            parked.add(waiter);
+                : lease.isEmpty() ? excusesTimeout(waiter, attempt) : overtakes(waiter)) {
+            park(waiter, actions);
+            for (Waiter later : asking.stream().filter(waiter::precedes).toList()) {
+                park(later, actions);
+            }
+            actions.add(() -> lease.ifPresent(Lease::releaseAsync));
             return;
         }
         if (episode != null && lease.isPresent()) {
-            granted.add(waiter.acquisition.request().resources());
+            granted.add(waiter.resources());
         }
         admitParked(outage == null && failure == null ? 1 : 0, actions);
         actions.add(leave(waiter));
         actions.add(() -> waiter.deliver(lease, failure));
+    }
+
+    @GuardedBy("this")
+    private void park(Waiter waiter, List<Runnable> actions) {
+        actions.add(0, withdraw(waiter)); // the latest first, or the engine would give each one its turn
+        parked.add(waiter);
+        keepPlace(waiter);
+    }
+
+    @GuardedBy("this")
+    private void keepPlace(Waiter waiter) {
+        if (waiter.acquisition.isExclusive()) {
+            delayed.computeIfAbsent(waiter.resources(), lock -> new TreeSet<>()).add(waiter.number);
+        }
+    }
+
+    @GuardedBy("this")
+    private boolean overtakes(Waiter waiter) {
+        NavigableSet<Long> line = delayed.get(waiter.resources());
+        return line != null && waiter.acquisition.isExclusive() && line.first() < waiter.number;
     }
 
     /** A name that a healthy Redis refuses is bad input, and must not block its queue for an hour. */
@@ -223,6 +260,7 @@ final class WaitingRoom {
     private void hold(Waiter waiter, Outage cause) {
         if (waiter.heldBy == null) {
             gauge.incrementAndGet();
+            keepPlace(waiter);
         }
         waiter.heldBy = cause;
         if (episode == null) {
@@ -234,6 +272,10 @@ final class WaitingRoom {
     /** Returns the action that ends the waiter's acquisition. Idempotent. */
     private synchronized Runnable leave(Waiter waiter) {
         parked.remove(waiter);
+        delayed.computeIfPresent(waiter.resources(), (lock, line) -> {
+            line.remove(waiter.number);
+            return line.isEmpty() ? null : line;
+        });
         if (waiter.heldBy != null) {
             waiter.heldBy = null;
             gauge.decrementAndGet();
@@ -290,8 +332,7 @@ final class WaitingRoom {
         lookedAt = now;
         if (seen != null) {
             for (Waiter surplus : asking.stream().skip(BATCH).toList()) {
-                actions.add(withdraw(surplus));
-                parked.add(surplus);
+                park(surplus, actions);
             }
         }
         admitParked(seen == null ? BATCH : BATCH - asking.size(), actions);
@@ -311,7 +352,7 @@ final class WaitingRoom {
         }
         if (attempt != null) {
             attempt.excusedNanos += outage == null ? 0 : Math.min(now - lookedAt, now - attempt.beganAt);
-            attempt.sawGrant |= granted.contains(waiter.acquisition.request().resources());
+            attempt.sawGrant |= granted.contains(waiter.resources());
         }
         dismissIfDue(waiter, now, actions);
     }
@@ -373,15 +414,24 @@ final class WaitingRoom {
             this.leftNanos = acquisition.request().timeout().toNanos();
         }
 
+        List<Resource> resources() {
+            return acquisition.request().resources();
+        }
+
+        boolean precedes(Waiter other) {
+            return number < other.number
+                    && acquisition.isExclusive()
+                    && resources().equals(other.resources());
+        }
+
         Optional<RedlockException> reasonToLeave(long now) {
             boolean isLate = now - arrivedAt >= limit.time().toNanos();
             if (heldBy == null || !(isLate || stopped.test(now))) {
                 return Optional.empty();
             }
-            return Optional.of(heldBy.failure(
-                    "The exchange gave up waiting for " + acquisition.request().resources()
-                            + " after " + TimeUnit.NANOSECONDS.toMillis(now - arrivedAt) + " ms, because "
-                            + (isLate ? "of " + limit.cause() : "its route stops") + "."));
+            return Optional.of(heldBy.failure("The exchange gave up waiting for " + resources()
+                    + " after " + TimeUnit.NANOSECONDS.toMillis(now - arrivedAt) + " ms, because "
+                    + (isLate ? "of " + limit.cause() : "its route stops") + "."));
         }
 
         void deliver(Optional<Lease> lease, @Nullable Throwable failure) {

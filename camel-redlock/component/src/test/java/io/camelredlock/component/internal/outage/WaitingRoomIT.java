@@ -19,12 +19,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,6 +127,45 @@ class WaitingRoomIT {
         assertThat(all).allSatisfy(one -> assertThat(one).succeedsWithin(SOON));
     }
 
+    /** The first requests time out during the outage, and more waiters arrive while the backlog passes. */
+    @Test
+    void theWaitersOfOneLockKeepTheirOrder() {
+        List<Integer> served = new CopyOnWriteArrayList<>();
+        IntConsumer arrive =
+                number -> assertThat(enter("a", Duration.ofSeconds(3)).thenAccept(lease -> {
+                            served.add(number);
+                            lease.orElseThrow().releaseAsync();
+                        }))
+                        .isNotCompletedExceptionally();
+        nodes.get(0).freeze();
+        IntStream.range(0, 400).forEach(arrive);
+        await().atMost(SOON).until(() -> held.get() == 400 && asked.get() > 400);
+
+        nodes.get(0).thaw();
+        await().atMost(SOON).until(() -> !served.isEmpty());
+        IntStream.range(400, 600).forEach(arrive);
+
+        await().atMost(SOON).until(() -> served.size() == 600);
+        assertThat(served).isSorted();
+    }
+
+    @Test
+    void aWaiterWhoseRequestReachesTheEngineLateIsNotOvertaken() {
+        CompletableFuture<?> sent = new CompletableFuture<>();
+        hang();
+        CompletableFuture<Optional<Lease>> first =
+                enter("a", SOON, request -> sent.thenCompose(now -> redlock.acquireAsync(request)));
+        CompletableFuture<Optional<Lease>> second = enter("a", SOON);
+
+        nodes.get(0).thaw();
+        await().atMost(SOON).until(() -> second.isDone() || asked.get() > 1);
+        assertThat(second).isNotDone();
+        sent.complete(null);
+
+        first.join().orElseThrow().close();
+        assertThat(second.join()).isPresent();
+    }
+
     @Test
     void aWaitThatEveryAcquisitionHasIsSatOut() throws Exception {
         redlock.close();
@@ -183,8 +225,13 @@ class WaitingRoomIT {
     }
 
     private CompletableFuture<Optional<Lease>> enter(String name, Duration timeout) {
+        return enter(name, timeout, this::ask);
+    }
+
+    private CompletableFuture<Optional<Lease>> enter(
+            String name, Duration timeout, Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine) {
         return room.enter(
-                new Acquisition(redlock.request(name).timeout(timeout), this::ask, ForkJoinPool.commonPool()),
+                new Acquisition(redlock.request(name).timeout(timeout), true, engine, ForkJoinPool.commonPool()),
                 origin.restOf(Limit.HOUR),
                 origin.countWait(),
                 now -> false);
