@@ -76,7 +76,21 @@ final class JobThreads {
         this.lateTask = lateTask;
     }
 
-    boolean runHere(Instant tick, ScheduledJob.Task task) throws Exception {
+    /** A cron scheduler looks for its next firing only when this call returns, and so skips those that fell due meanwhile. */
+    boolean fire(Instant tick, ScheduledJob.Task task) throws Exception {
+        long fired = redlock.ticker().wallMillis();
+        try {
+            return runHere(tick, task);
+        } finally {
+            Schedule schedule = marks.schedule();
+            long now = redlock.ticker().wallMillis();
+            if (schedule.slack() == 0 && !schedule.hasGaps() && schedule.due(tick.toEpochMilli(), fired) <= now) {
+                queue(Instant.ofEpochMilli(schedule.tickOf(schedule.latest(now))));
+            }
+        }
+    }
+
+    private boolean runHere(Instant tick, ScheduledJob.Task task) throws Exception {
         if (work.isClosed()) {
             return false;
         }

@@ -141,7 +141,8 @@ public final class ScheduledJob implements AutoCloseable {
 
     /**
      * Runs the task on this thread if the tick falls to this member within a second. Otherwise the tick stands by without
-     * a thread, as {@link #watch(Executor, Consumer, BooleanSupplier)} has arranged.
+     * a thread, as {@link #watch(Executor, Consumer, BooleanSupplier)} has arranged. The latest fire time that passes
+     * during this call runs late, on the same scheduler.
      *
      * @return whether the task has run
      * @throws Exception if the task throws
@@ -151,7 +152,7 @@ public final class ScheduledJob implements AutoCloseable {
         if (threads == null) {
             throw new IllegalStateException("the job " + name + " has no scheduler: pass one to watch before runHere");
         }
-        return threads.runHere(tick, task);
+        return threads.fire(tick, task);
     }
 
     /** Returns at once, and runs the task on the executor if the tick falls to this member. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.job;
 
+import org.springframework.util.Assert;
 import static io.camelredlock.springboot.job.JobMembers.SKIPPED;
 import static io.camelredlock.springboot.job.JobMembers.SPRINGS_METER;
 import static io.camelredlock.springboot.job.JobMembers.count;
@@ -274,5 +275,31 @@ final class SharedMethodsIT {
                 .isSorted()
                 .doesNotHaveDuplicates();
         assertThatThrownBy(CurrentTick::assertLocked).hasMessageContaining("runs no tick");
+    }
+
+    /** The first run outlasts two ticks. Spring's next firing comes more than a second after its end. */
+    static class SlowAtFirst extends Noting {
+        @Scheduled(cron = "*/2 * * * * *")
+        @OncePerTick("slow")
+        void write() {
+            long tick = CurrentTick.get().time().toEpochMilli();
+            if (members.notes.isEmpty()) {
+                soon().until(System::currentTimeMillis, now -> now > tick + 4_000 && now % 2_000 < 500);
+                note(System.currentTimeMillis() / 2_000 * 2_000);
+                Assert.state(!member().equals("failing"), "the slow run fails");
+            } else {
+                note(tick);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"succeeding", "failing"})
+    void aLoneMemberRunsTheLatestTickThatFellDueDuringASlowRun(String member) {
+        members.start(SlowAtFirst.class, "member=" + member);
+
+        members.awaitNotes("", 2);
+
+        assertThat(members.notes.get(1)).isEqualTo(members.notes.get(0));
     }
 }

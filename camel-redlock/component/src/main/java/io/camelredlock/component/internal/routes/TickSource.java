@@ -109,6 +109,12 @@ public record TickSource(
         return !schedule.equals(Schedule.UNKNOWN);
     }
 
+    /** Whether this is Spring's cron, which looks for its next firing only when the exchange has ended. */
+    public boolean skipsWhileBusy() {
+        return quartz == null && interval == 0 && isKnown()
+                && route.getConsumer() instanceof ScheduledPollConsumer poller && poller.getRepeatCount() == 0;
+    }
+
     /** Asks Quartz for the present trigger, which may block. Returns this source unless its ticks get other names. */
     public TickSource refreshed(long now) {
         if (quartz == null) {

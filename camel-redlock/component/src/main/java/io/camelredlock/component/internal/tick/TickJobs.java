@@ -257,7 +257,23 @@ public final class TickJobs {
         unwatched.remove(step.name());
         Job job =
                 create(engine, step.name(), inSlots(fires, step.period()), only == null ? null : only.source(), times);
+        if (only != null && step.period() == null && only.source().skipsWhileBusy()) {
+            job.recipe().addListener(event -> {
+                if (event == JobStatus.Event.RAN || event == JobStatus.Event.FAILED) {
+                    fireSkipped(job, only);
+                }
+            });
+        }
         watched.put(step.name(), new Watched(job, step, ways, new AtomicBoolean()));
+    }
+
+    /** Fires the latest tick that fell due during the run that has just finished. */
+    private static void fireSkipped(Job job, Way way) {
+        JobStatus status = job.recipe().status();
+        Instant now = Instant.ofEpochMilli(job.engine().redlock().ticker().wallMillis());
+        if (status.due().filter(due -> !due.isAfter(now)).isPresent()) {
+            way.firings().latest(now).ifPresent(tick -> offTimer(job.engine(), () -> fire(job, way.source(), tick)));
+        }
     }
 
     private void follow(Watched known) {
