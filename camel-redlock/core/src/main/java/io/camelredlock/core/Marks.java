@@ -158,6 +158,25 @@ public final class Marks {
         }
     }
 
+    /**
+     * Repeats a failed write in the background, and keeps the lease of its work meanwhile, so that no member repeats the
+     * work. Release the lease as usual: that returns at once, and takes effect when the attempts end. They end after an
+     * hour, when the lease is lost or the engine closes, and when any member calls {@link #forget} or {@link #clear}.
+     *
+     * @return false if the lease has ended, so that nothing is repeated
+     */
+    public boolean keepWriting(String key, long number, Lease lease) {
+        requireNotNegative(number);
+        if (!(lease instanceof HeldLease held) || !held.isValid()) {
+            return false;
+        }
+        Resource mark = names.mark(key);
+        CompletableFuture<Boolean> end = retries.pending().add(mark, () -> rounds.copy(mark, number));
+        held.keepUntil(end);
+        held.state().onEnd(loss -> end.complete(false));
+        return true;
+    }
+
     private static void requireNotNegative(long number) {
         if (number < 0) {
             throw new IllegalArgumentException("number must not be negative, but is " + number);
@@ -171,7 +190,10 @@ public final class Marks {
      * @throws QuorumUnreachableException unless every node confirmed, because reads would restore the mark from the others
      */
     public boolean forget(String key) {
-        return Waiting.on(rounds.forget(names.mark(key)));
+        Resource mark = names.mark(key);
+        boolean wasMarked = Waiting.on(rounds.forget(mark));
+        retries.pending().deleted(mark::equals);
+        return wasMarked;
     }
 
     /**
@@ -181,5 +203,6 @@ public final class Marks {
      */
     public void clear() {
         Waiting.on(rounds.clear(names.all()));
+        retries.pending().deleted(mark -> mark.name().startsWith(names.name() + ":"));
     }
 }

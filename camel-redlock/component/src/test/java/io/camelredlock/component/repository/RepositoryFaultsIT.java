@@ -12,12 +12,15 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Exchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The repository when a worker or Redis fails. */
 @Tag("camel-contract")
@@ -100,7 +103,7 @@ final class RepositoryFaultsIT extends TwoOnceMembers {
 
     @Test
     @Tag("slow")
-    void anUnwrittenMarkIsCountedAndDoesNotFailTheMessage() throws Exception {
+    void anUnwrittenMarkIsCountedAndNeitherFailsNorRepeatsTheMessage() throws Exception {
         a.withShortTtl().start(r -> once(r).process(exchange -> limitMemory("1")));
 
         assertThat(a.send("7").getException()).isNull();
@@ -108,6 +111,30 @@ final class RepositoryFaultsIT extends TwoOnceMembers {
         assertThat(engineOf(a.component()).counters().get(Event.MARK_UNWRITTEN, "orders"))
                 .isOne();
         assertThat(nodes).allMatch(node -> node.keys("redlock-done:orders:*").isEmpty());
+
+        limitMemory("0");
+        assertThat(a.send("7").getException()).isNull();
+        assertThat(engineOf(a.component()).counters().get(Event.DUPLICATE, "orders"))
+                .isOne();
+    }
+
+    @Test
+    @Tag("slow")
+    void aFileKeepsItsKeyAndItsPathUntilRedisHasRoom(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("order"), "7");
+        a.withShortTtl()
+                .start(r -> r.from(
+                                "file:" + folder
+                                        + "?noop=true&idempotent=false&readLock=idempotent&idempotentRepository=#once&idempotentKey=${file:name}-${file:size}")
+                        .process(journal.step("file"))
+                        .process(exchange -> limitMemory("1")));
+        soon().until(() -> engineOf(a.component()).counters().get(Event.MARK_UNWRITTEN, "orders") == 1);
+        assertThat(a.component().redlock().leases()).isEqualTo(2);
+
+        limitMemory("0");
+
+        soon().until(() -> a.once.contains("order-1") && a.component().redlock().leases() == 0);
+        assertThat(journal.entries()).containsExactly("file");
     }
 
     @Test

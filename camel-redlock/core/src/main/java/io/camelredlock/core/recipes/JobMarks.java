@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.recipes;
 
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import java.time.Duration;
@@ -43,6 +44,17 @@ record JobMarks(Redlock redlock, String name, Schedule schedule) {
                 ? CompletableFuture.completedStage(null)
                 : marks(ENDED, timeout).writeAsync(name, end);
         return ended.thenCompose(written -> marks(FINISHED, timeout).writeAsync(name, tick));
+    }
+
+    /** Keeps the lock until the nodes have all marks of a run that has ended. Returns false if the lock is lost. */
+    boolean keepWriting(JobState ended, long end, Lease lease) {
+        if (schedule.pause() > 0) {
+            marks(ENDED, Duration.ZERO).keepWriting(name, end, lease);
+        }
+        if (ended.fits()) {
+            marks(BEGUN, Duration.ZERO).keepWriting(name, ended.number(), lease);
+        }
+        return marks(FINISHED, Duration.ZERO).keepWriting(name, ended.tick(), lease);
     }
 
     /** Returns when the last run of a job with a pause ended, or -1. */

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The right to run one tick. Call {@link #succeed}, {@link #fail} or {@link #cutOff}, wait for the stage, and then
- * release the lease. The stages never fail, but log what went wrong. Thread-safe.
+ * release the lease. The stages never fail, but log what went wrong. If the nodes refuse the mark of a finished tick,
+ * the engine puts off that release while it {@linkplain io.camelredlock.core.Marks#keepWriting retries}. Thread-safe.
  */
 public final class JobRun {
 
@@ -83,13 +84,19 @@ public final class JobRun {
         long end = marks.redlock().ticker().wallMillis();
         ledger.endedAt(end);
         return marks.writeFinished(state.tick(), end, ttl)
-                .thenCompose(marked -> marks.write(state.in(phase), ttl).exceptionally(onlyTheOutcome -> null))
+                .thenCompose(marked -> marks.write(state.in(phase), ttl).exceptionally(onlyTheOutcome -> {
+                    // Only this mark ends a tick that an operator has asked to run again.
+                    marks.keepWriting(state.in(phase), end, lease);
+                    return null;
+                }))
                 .handle((written, failure) -> {
                     if (failure != null) {
+                        boolean isKept = marks.keepWriting(state.in(phase), end, lease);
                         LOG.error(
-                                "Cannot mark {} as finished, so another member may run it again: {}",
+                                "Cannot mark {} as finished, so another member may run it again: {}{}",
                                 ledger.describe(state.tick()),
-                                WaitingTick.cause(failure).getMessage());
+                                WaitingTick.cause(failure).getMessage(),
+                                isKept ? ". This member keeps the lock, and retries for up to an hour" : "");
                         ledger.count(Event.UNWRITTEN);
                         announceStop();
                     }

@@ -312,13 +312,25 @@ public final class Once {
     private List<Claim> mark(List<Claim> claims) {
         Map<String, RedlockException> failures = marks.timeout(redlock.options().ttl())
                 .writeAll(claims.stream().map(claim -> claim.key).toList(), 0);
-        failures.forEach(this::logUnwritten);
-        return claims.stream().filter(claim -> failures.containsKey(claim.key)).toList();
+        List<Claim> unwritten = new ArrayList<>();
+        for (Claim claim : claims) {
+            RedlockException failure = failures.get(claim.key);
+            if (failure != null) {
+                keepWriting(claim, failure);
+                unwritten.add(claim);
+            }
+        }
+        return unwritten;
     }
 
-    private void logUnwritten(String key, RedlockException failure) {
-        Resource work = marks.request(key).resources().get(0);
-        LOG.error("{} is finished but not marked as done, so it may run again: {}", work, failure.getMessage());
+    private void keepWriting(Claim claim, RedlockException failure) {
+        boolean isKept = marks.keepWriting(claim.key, 0, claim.lease);
+        Resource work = marks.request(claim.key).resources().get(0);
+        LOG.error(
+                "{} is finished but not marked as done, so it may run again: {}{}",
+                work,
+                failure.getMessage(),
+                isKept ? ". This member keeps the key, and retries for up to an hour" : "");
     }
 
     /** Closes many claims like {@link Claim#close}, in a few round trips. */
@@ -384,7 +396,8 @@ public final class Once {
 
         /**
          * Marks the key as done, even if the lease was lost, and releases the lease. If too few nodes confirm the mark
-         * within one ttl, it logs an error instead of throwing, because the work has succeeded.
+         * within one ttl, it logs an error instead of throwing, because the work has succeeded. The engine then keeps the
+         * lease and {@linkplain Marks#keepWriting retries in the background}.
          *
          * @return whether a quorum of nodes has the mark
          */
@@ -393,7 +406,7 @@ public final class Once {
                 marks.timeout(redlock.options().ttl()).write(key, 0);
                 return true;
             } catch (RedlockException unwritten) {
-                logUnwritten(key, unwritten);
+                keepWriting(this, unwritten);
                 return false;
             } finally {
                 finished = true;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.job;
 
-import org.springframework.util.Assert;
 import static io.camelredlock.springboot.job.JobMembers.SKIPPED;
 import static io.camelredlock.springboot.job.JobMembers.SPRINGS_METER;
 import static io.camelredlock.springboot.job.JobMembers.count;
@@ -39,6 +38,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.util.Assert;
 
 /** How members share the ticks of {@code @Scheduled} methods, and what that costs their schedulers. */
 @Tag("slow")

@@ -44,6 +44,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private final Surroundings repository;
     private final AtomicBoolean routed = new AtomicBoolean();
     private volatile Once.@Nullable Claim processed;
+    private volatile String markedKey;
 
     /** What a key needs of its repository. */
     record Surroundings(RepositorySettings settings, CamelEngine engine, Once once, Endings endings) {}
@@ -89,6 +90,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             @Nullable Lease path,
             Surroundings repository) {
         super(key, claim, owner);
+        this.markedKey = key;
         this.listing = listing;
         this.path = path;
         this.repository = repository;
@@ -180,6 +182,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             Optional<String> key = listing.keyAt(file.getFileLength(), file.getLastModified(), key());
             if (key.isPresent()) {
                 processed = repository.once().tryBegin(key.get()).orElse(null);
+                markedKey = processed == null ? key() : key.get();
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -235,7 +238,16 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     boolean mark() {
         Once.Claim later = processed;
         try {
-            return later == null ? super.mark() : later.finish();
+            boolean isMarked = later == null ? super.mark() : later.finish();
+            if (!isMarked && path != null) { // another member may have listed the file under an earlier key
+                RepositorySettings settings = repository.settings();
+                repository
+                        .engine()
+                        .redlock()
+                        .marks(settings.name(), Duration.ofMillis(settings.retention()))
+                        .keepWriting(markedKey, 0, path);
+            }
+            return isMarked;
         } finally {
             if (later != null) {
                 super.free();

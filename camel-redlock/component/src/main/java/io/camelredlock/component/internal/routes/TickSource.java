@@ -111,8 +111,11 @@ public record TickSource(
 
     /** Whether this is Spring's cron, which looks for its next firing only when the exchange has ended. */
     public boolean skipsWhileBusy() {
-        return quartz == null && interval == 0 && isKnown()
-                && route.getConsumer() instanceof ScheduledPollConsumer poller && poller.getRepeatCount() == 0;
+        return quartz == null
+                && interval == 0
+                && isKnown()
+                && route.getConsumer() instanceof ScheduledPollConsumer poller
+                && poller.getRepeatCount() == 0;
     }
 
     /** Asks Quartz for the present trigger, which may block. Returns this source unless its ticks get other names. */

@@ -11,6 +11,7 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.Verification;
+import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.InFlight;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.concurrent.Waiting;
@@ -23,6 +24,7 @@ import io.camelredlock.core.internal.round.Votes;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +46,7 @@ public final class HeldLease implements Lease {
     private final Extender extender;
     private final Releaser releaser;
     private volatile @Nullable Votes workGrants;
+    private volatile @Nullable CompletableFuture<?> keptUntil;
 
     /** The engine waits for the running {@code releases} when it closes. */
     HeldLease(NodeGroup nodes, UserCallbacks callbacks, InFlight releases, LeaseState.Grant grant) {
@@ -85,6 +88,22 @@ public final class HeldLease implements Lease {
     public void keepAlive() {
         serial.run(extender::keepAlive);
         serial.run(state::watchDeadline);
+    }
+
+    /** Extends the lease beyond its {@code maxHold} and puts off its release, until this and all earlier events (S-W10). */
+    public void keepUntil(CompletableFuture<?> event) {
+        CompletableFuture<?> all;
+        synchronized (this) {
+            CompletableFuture<?> earlier = keptUntil;
+            all = earlier == null ? event : CompletableFuture.allOf(earlier, event);
+            keptUntil = all;
+        }
+        keepAlive();
+        Guard.whenDone(all, (over, never) -> {
+            if (Objects.requireNonNull(keptUntil).isDone()) {
+                serial.run(extender::start);
+            }
+        });
     }
 
     /** Extends and mints new fencing tokens (S-F6); empty if no quorum agrees on them, or the votes are not confirmed. */
@@ -248,7 +267,12 @@ public final class HeldLease implements Lease {
 
     /** Releases, and completes on a thread of the engine. */
     public CompletableFuture<Release> giveBack() {
-        return releaser.begin();
+        CompletableFuture<?> event = keptUntil;
+        if (event == null || event.isDone() || !isValid()) {
+            return releaser.begin();
+        }
+        Guard.whenDone(event, (over, never) -> releaseAsync(Runnable::run));
+        return CompletableFuture.completedFuture(Release.RELEASED);
     }
 
     @Override

@@ -62,6 +62,11 @@ public record MarkRounds(NodeGroup nodes, Duration retention) {
                 .thenAccept(votes -> requireQuorum("writing ", mark, votes));
     }
 
+    /** Completes with whether a quorum has the mark, or has just deleted it. */
+    public CompletableFuture<Boolean> copy(Resource mark, long number) {
+        return ask(command(MarkAction.COPY, mark, number), this::isDecided).thenApply(this::isDecided);
+    }
+
     /** Completes with whether any node had the mark. */
     public CompletableFuture<Boolean> forget(Resource mark) {
         return askAll("forgetting " + mark, command(MarkAction.FORGET, mark, 0))

@@ -19,11 +19,18 @@ public final class Retries {
     private final Timers timers;
     private final RedlockOptions options;
     private final Set<Runnable> paused = ConcurrentHashMap.newKeySet();
+    private final PendingMarks pending;
     private volatile boolean closed;
 
     public Retries(Timers timers, RedlockOptions options) {
         this.timers = timers;
         this.options = options;
+        this.pending = new PendingMarks(timers, options.extendPeriod());
+    }
+
+    /** The writes for which no caller waits any more. */
+    public PendingMarks pending() {
+        return pending;
     }
 
     /** Completes like the first round that has a quorum, or like the last one. */

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.mark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Marks;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.Release;
+import io.camelredlock.core.Verb;
+import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.recipes.JobRun;
+import io.camelredlock.core.recipes.JobStatus;
+import io.camelredlock.core.recipes.Schedule;
+import io.camelredlock.core.recipes.ScheduledJob;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Nodes that extend leases but refuse marks, with default options and in virtual time. */
+final class PendingMarksTest {
+
+    private static final Duration MOMENT = Duration.ofSeconds(5);
+
+    private final ModelCluster cluster = new ModelCluster(3);
+    private final Member member = cluster.member("a");
+    private final Redlock redlock = member.redlock();
+    private final Marks marks = redlock.marks("orders", Duration.ofDays(1));
+
+    private void refuseMarks(boolean refuses) {
+        member.links().forEach(link -> link.refuse(command -> refuses && command.verb() == Verb.MARK));
+    }
+
+    private void finishUnmarked() {
+        Lease lease = cluster.await(
+                        redlock.acquireAsync(marks.request("7").autoExtend(true).maxHold(Duration.ofSeconds(30))))
+                .orElseThrow();
+        refuseMarks(true);
+        assertThat(marks.keepWriting("7", 3, lease)).isTrue();
+        assertThat(cluster.await(lease.releaseAsync())).isEqualTo(Release.RELEASED);
+    }
+
+    @Test
+    void theLeaseOutlastsItsMaxHoldAndEndsWithTheMark() {
+        finishUnmarked();
+        cluster.pass(Duration.ofMinutes(2));
+        assertThat(redlock.leases()).isOne();
+
+        refuseMarks(false);
+        cluster.pass(MOMENT);
+
+        assertThat(redlock.leases()).isZero();
+        assertThat(cluster.await(marks.readAsync("7"))).hasValue(3);
+    }
+
+    @Test
+    void theMemberGivesUpAfterAnHour() {
+        finishUnmarked();
+        cluster.pass(Duration.ofMinutes(59));
+        assertThat(redlock.leases()).isOne();
+
+        cluster.pass(Duration.ofSeconds(61));
+
+        assertThatNothingIsLeft();
+    }
+
+    @Test
+    void theAttemptsEndWithALostLease() {
+        finishUnmarked();
+
+        cluster.await(redlock.forceReleaseAsync(marks.request("7").resources().get(0)));
+        cluster.pass(MOMENT);
+
+        assertThatNothingIsLeft();
+    }
+
+    private void assertThatNothingIsLeft() {
+        assertThat(redlock.leases()).isZero();
+        refuseMarks(false);
+        cluster.pass(MOMENT);
+        assertThat(cluster.await(marks.readAsync("7"))).isEmpty();
+    }
+
+    @Test
+    void aWaitingMemberRepeatsNoTickAndKeepsThePause() {
+        Schedule pausing = Schedule.withFixedDelay(Duration.ofHours(1));
+        Instant tick = Instant.ofEpochMilli(cluster.time().wallMillis());
+        ScheduledJob job = new ScheduledJob(redlock, "report", pausing);
+        ScheduledJob other = new ScheduledJob(cluster.member("b").redlock(), "report", pausing);
+        JobRun run = cluster.await(job.begin(tick, job.request(), true)).orElseThrow();
+        CompletableFuture<Optional<JobRun>> waiting = other.begin(tick, other.request(), true);
+        refuseMarks(true);
+
+        cluster.await(
+                run.succeed().thenRun(run.lease()::releaseAsync),
+                redlock.options().ttl().plusSeconds(1));
+        cluster.pass(Duration.ofMinutes(1));
+        refuseMarks(false);
+
+        assertThat(cluster.await(waiting, MOMENT)).isEmpty();
+        assertThat(other.status().outcome()).isEqualTo(JobStatus.Outcome.SUCCEEDED);
+        assertThat(cluster.await(other.begin(tick.plusSeconds(1), other.request(), true)))
+                .isEmpty();
+    }
+}
