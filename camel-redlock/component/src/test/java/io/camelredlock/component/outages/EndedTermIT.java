@@ -14,6 +14,7 @@ import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.testkit.RedisNodes;
+import jakarta.jms.ConnectionFactory;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -28,6 +29,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jms.connection.JmsTransactionManager;
 
 /** What becomes of an exchange that outlasts its leadership. camel-master lets the exchanges of a JMS consumer run on. */
 @Tag("slow")
@@ -149,8 +153,24 @@ class EndedTermIT {
     }
 
     @Test
-    void aMessageThatWouldNotComeAgainIsFinished() throws Exception {
-        run("jms:acknowledged", route -> route.process(this::endFirstTerm).process(journal.step("last")));
+    void theTransactionManagerOfTheBrokerLeavesTheMessageToTheNextTerm() throws Exception {
+        ConnectionFactory connections = BROKER.component().getConnectionFactory();
+        member.context.getRegistry().bind("connections", connections);
+        member.context.getRegistry().bind("broker", new JmsTransactionManager(connections));
+        run(
+                "jms:managed?connectionFactory=#connections&transactionManager=#broker",
+                route -> route.process(this::endFirstTerm).process(journal.step("last")));
+
+        awaitSteps("first", "first", "last");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jms:acknowledged", "jms:database?transactionManager=#database"})
+    void aMessageThatWouldNotComeAgainIsFinished(String queue) throws Exception {
+        member.context
+                .getRegistry()
+                .bind("database", new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+        run(queue, route -> route.process(this::endFirstTerm).process(journal.step("last")));
 
         awaitSteps("first", "last");
     }

@@ -72,8 +72,12 @@ class KafkaHoldBackIT {
             nodes.get(0).freeze();
             member.addService()
                     .route(TestRoutes.of(r -> {
-                        r.onException(RedlockException.class).handled(true).process(journal.step("refused"));
-                        r.from("kafka:orders?autoOffsetReset=earliest&maxPollIntervalMs=4000&brokers=" + kafka.address)
+                        r.onException(RedlockException.class)
+                                .logExhausted(false)
+                                .process(journal.step("refused"));
+                        r.from(
+                                        "kafka:orders?autoOffsetReset=earliest&breakOnFirstError=true&maxPollIntervalMs=4000&brokers="
+                                                + kafka.address)
                                 .split(r.constant(Collections.nCopies(100, "part")))
                                 .to("redlock:a");
                     }))

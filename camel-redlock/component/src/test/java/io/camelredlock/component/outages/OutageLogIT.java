@@ -211,6 +211,7 @@ class OutageLogIT {
                 }
             });
             r.from("jms:b" + QUEUE).routeId("jta").transacted("jta").to("redlock:a");
+            r.from("kafka:a?maxPollIntervalMs=60000").routeId("skips").to("redlock:a");
         });
 
         assertWarnings(Map.of(
@@ -221,8 +222,10 @@ class OutageLogIT {
                 "broker",
                 "only 24000 ms",
                 "jta",
-                "camel.redlock.jta-timeout"));
-        assertThat(lines("SourceRoutes")).allMatch(line -> line.matches(".*locks wait for 100\\d{3} ms.*"));
+                "camel.redlock.jta-timeout",
+                "skips",
+                "skips the record"));
+        assertThat(lines("can hold")).hasSize(4).allMatch(line -> line.matches(".*locks wait for 100\\d{3} ms.*"));
     }
 
     @Test
@@ -268,8 +271,10 @@ class OutageLogIT {
     }
 
     private void assertWarnings(Map<String, String> byRoute) {
-        assertThat(lines("SourceRoutes")).hasSize(byRoute.size());
-        byRoute.forEach((route, text) -> assertThat(lines("Route '" + route + "'"))
+        assertThat(lines("SourceRoutes"))
+                .filteredOn(line -> !line.contains("'jta' waits for a lock inside"))
+                .hasSize(byRoute.size());
+        byRoute.forEach((route, text) -> assertThat(lines("Route '" + route + "' can "))
                 .singleElement()
                 .asString()
                 .contains(text));

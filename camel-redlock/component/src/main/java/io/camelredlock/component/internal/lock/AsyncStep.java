@@ -36,7 +36,7 @@ public final class AsyncStep {
      * Resumes the exchange now or later.
      *
      * @param synchronous whether to block this thread until the result arrives
-     * @param holdBack whether to keep this thread until then, although the route continues on another
+     * @param pausesCaller whether to keep this thread until then, although the route continues on another
      * @param threads the executor on which the result arrives
      * @return whether the exchange has resumed on this thread
      */
@@ -44,16 +44,17 @@ public final class AsyncStep {
             StepResult.Pending pending,
             Exchange exchange,
             boolean synchronous,
-            boolean holdBack,
+            boolean pausesCaller,
             Executor threads,
             AsyncCallback callback) {
-        boolean stays = holdBack || pending.keepsThread();
-        if (!synchronous && (stays || !pending.stage().toCompletableFuture().isDone())) {
+        if (!synchronous
+                && !pending.keepsThread()
+                && (pausesCaller || !pending.stage().toCompletableFuture().isDone())) {
             StepErrors.watch(exchange); // an Error on a route thread would not reach the caller
             Map<String, String> mdc = MDC.getCopyOfContextMap();
-            CountDownLatch arrived = new CountDownLatch(stays ? 1 : 0);
+            CountDownLatch arrived = new CountDownLatch(pausesCaller ? 1 : 0);
             // After a quick reply the consumer would do the work itself, and leave the other permits unused.
-            Executor next = stays ? threads : Runnable::run;
+            Executor next = pausesCaller ? threads : Runnable::run;
             pending.stage()
                     .whenCompleteAsync(
                             (result, failure) -> continueWith(mdc, exchange, () -> {
@@ -62,7 +63,7 @@ public final class AsyncStep {
                                 callback.done(false);
                             }),
                             next);
-            holdBackUntil(arrived);
+            pauseUntil(arrived);
             return false;
         }
         await(pending, exchange);
@@ -71,7 +72,7 @@ public final class AsyncStep {
     }
 
     /** Waits on a latch, because a thread that waits on a future may be made to run the route that depends on it. */
-    private static void holdBackUntil(CountDownLatch arrived) {
+    private static void pauseUntil(CountDownLatch arrived) {
         try {
             arrived.await();
         } catch (InterruptedException stopping) {

@@ -34,7 +34,8 @@ public record LockWait(ComponentLocks locks, LockSettings settings, Executor res
                 : Optional.empty();
         CompletableFuture<Optional<Lease>> acquiring = patient.orElseGet(() -> engine.apply(request));
         // After another lock step, this may be one of the threads that deliver the locks.
-        boolean keepsThread = patient.isPresent() && locks.holdBack().isCrowded() && !StepErrors.hasMetLock(exchange);
+        boolean keepsThread =
+                patient.isPresent() && locks.holdBack().keepsThread(exchange) && !StepErrors.hasMetLock(exchange);
         CompletionStage<StepResult> result = acquiring.handle((lease, failure) ->
                 acquired(call, failure == null ? lease : Optional.empty(), failure, Optional.ofNullable(holder.get())));
         return new StepResult.Pending(result, () -> giveUp(acquiring), keepsThread);

@@ -6,7 +6,6 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Ticker;
 import java.time.Duration;
 import java.util.Objects;
@@ -42,13 +41,10 @@ public final class HoldBack {
         SourceRoute source = exchange.getPattern() == ExchangePattern.InOnly
                 ? SourceRoutes.of(exchange.getContext()).find(exchange)
                 : null;
-        if (source == null) {
+        if (source == null || !isWanted()) {
             return Optional.empty();
         }
         CamelEngine current = engine.get();
-        if (!isWanted(current.redlock().options())) {
-            return Optional.empty();
-        }
         source.origins().use(current.redlock().ticker());
         Origins.Trace trace = source.origins().follow(exchange, true);
         Limit limit = source.limitFor(trace, current.redlock().ticker());
@@ -57,8 +53,9 @@ public final class HoldBack {
     }
 
     /** A number of retries limits the wait as a timeout does. */
-    private boolean isWanted(RedlockOptions rules) {
-        return !chosenTimeout.getAsBoolean() && rules.retryCount() == RedlockOptions.UNLIMITED;
+    boolean isWanted() {
+        return engine.get().redlock().options().retryCount() == RedlockOptions.UNLIMITED
+                && !chosenTimeout.getAsBoolean();
     }
 
     /** A cluster service may replace its engine. The room of a closed engine empties itself. */
@@ -72,21 +69,25 @@ public final class HoldBack {
         return known;
     }
 
-    /** Whether so many exchanges are held back that their consumers must pull in no more. */
-    public boolean isCrowded() {
+    /** Whether the consumer of a waiting exchange must pull in no more: too many wait, or it would get their items again. */
+    public boolean keepsThread(Exchange exchange) {
         WaitingRoom known = room;
-        return known != null && known.isCrowded();
+        int delayed = known == null ? 0 : known.sizeInOutage();
+        SourceRoute source =
+                delayed == 0 ? null : SourceRoutes.of(exchange.getContext()).find(exchange);
+        return source != null
+                && (delayed >= WaitingRoom.CROWD || source.outlook().keepsThread());
     }
 
     Ticker ticker() {
         return engine.get().redlock().ticker();
     }
 
-    /** The takeover wait after a fail-over; zero if this component holds nothing back. */
+    /** The takeover wait after a fail-over. */
     Duration takeoverWait() {
         Redlock redlock = engine.get().redlock();
         RedlockOptions rules = redlock.options();
-        if (!isWanted(rules) || rules.takeover() == Takeover.CLASSIC) {
+        if (!rules.takeover().mayWait()) {
             return Duration.ZERO;
         }
         RedlockConfiguration given = options.get();

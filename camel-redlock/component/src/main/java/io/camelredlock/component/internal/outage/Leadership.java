@@ -3,6 +3,8 @@ package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.routes.MasterRoute;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
@@ -55,7 +57,7 @@ public record Leadership(String namespace, Supplier<OptionalLong> token) {
      */
     public static void pauseBeforeRefusal(Route route) {
         if (NamespaceRoutes.stopsWithLeadership(route)
-                && Source.of(route).filter(Source::isPushed).isPresent()) {
+                && ConsumerTable.profileOf(route.getEndpoint()).has(Trait.PUSHED)) {
             Object consumer = Endpoints.isMaster(route) ? MasterRoute.delegateOf(route) : route.getConsumer();
             Tasks.foregroundTask()
                     .withName("RedlockRefusal")

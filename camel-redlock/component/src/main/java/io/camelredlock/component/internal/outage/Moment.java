@@ -16,6 +16,10 @@ record Moment(@Nullable Ticker clock, long nanos) {
         return new Moment(clock, clock == null ? 0 : clock.nanosNotAhead());
     }
 
+    Moment minusMillis(long millis) {
+        return new Moment(clock, nanos - millis * 1_000_000);
+    }
+
     Duration age() {
         return Duration.ofNanos(now(clock).nanos - nanos);
     }

@@ -54,7 +54,12 @@ final class Origins {
                 && (isOwn || id.equals(known.origin().exchangeId) || (mayBePart && isPart(exchange, known.origin())))) {
             return mark(exchange, known.origin(), known.transaction());
         }
-        return mark(exchange, new Origin(id, isAggregate(exchange), Moment.now(clock)), null);
+        Moment now = Moment.now(clock);
+        // The deadline of an item runs while the item waits in the consumer's batch.
+        Moment received = known == null && !isAggregate(exchange)
+                ? now.minusMillis(exchange.getClock().elapsed())
+                : null;
+        return mark(exchange, new Origin(id, isAggregate(exchange), now, received), null);
     }
 
     private Trace mark(Exchange exchange, Origin origin, @Nullable Moment transaction) {

@@ -8,7 +8,7 @@ import org.apache.camel.Route;
 import org.apache.camel.spi.ShutdownStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** A route that consumes from a {@link Source}. Thread-safe. */
+/** A route that consumes from a queue, topic, folder or table. Thread-safe. */
 final class SourceRoute {
 
     private final Route route;
@@ -19,7 +19,7 @@ final class SourceRoute {
     SourceRoute(Route route, OutageOutlook outlook) {
         this.route = route;
         this.outlook = outlook;
-        this.terms = new Terms(route);
+        this.terms = new Terms(route, outlook.consumer());
         this.origins = new Origins(route.getRouteId());
     }
 
@@ -41,7 +41,9 @@ final class SourceRoute {
 
     /** Returns what earlier steps and parts have left. Call this on the thread of the step. */
     Limit limitFor(Origins.Trace trace, Ticker ticker) {
-        Limit limit = trace.origin().restOf(outlook.ofConsumer()).orShorter(TransactionLimits.ofThread(ticker));
+        Limit limit = trace.origin()
+                .restOf(outlook.ofConsumer(), outlook.ofDelivery())
+                .orShorter(TransactionLimits.ofThread(ticker));
         Moment transaction = trace.transaction();
         return transaction == null
                 ? limit
@@ -82,6 +84,6 @@ final class SourceRoute {
         return (isClosing && shutdown.isTimeoutOccurred())
                 || (sinceTerm != null
                         && sinceTerm >= shutdown.getTimeUnit().toNanos(shutdown.getTimeout())
-                        && !new Source(route.getEndpoint()).skipsAfterTerm(route));
+                        && !terms.skipsAfterTerm());
     }
 }

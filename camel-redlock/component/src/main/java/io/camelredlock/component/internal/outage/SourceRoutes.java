@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
+import io.camelredlock.component.internal.outline.ConsumerProfile;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.routes.RouteStop;
 import java.time.Duration;
 import java.util.Collection;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows the routes of a context that consume from a {@link Source}, and warns of those that an outage would harm. Thread-safe. */
+/** Knows the routes of a context whose exchanges may be held back, and warns of those that an outage would harm. Thread-safe. */
 public final class SourceRoutes extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceRoutes.class);
@@ -58,17 +61,19 @@ public final class SourceRoutes extends LifecycleStrategySupport {
             SourceRoute known = byId.get(route.getRouteId());
             if (known == null || !known.isOf(route)) {
                 byId.remove(route.getRouteId());
-                Source.of(route).ifPresent(source -> examine(route, source));
+                examine(route);
             }
         }
     }
 
-    private void examine(Route route, Source source) {
+    private void examine(Route route) {
         try {
+            ConsumerProfile source = ConsumerTable.profileOf(route.getEndpoint());
+            if (!source.has(Trait.CAN_WAIT) && source.loss().isEmpty()) {
+                return;
+            }
             boolean isLed = Leadership.governs(route);
             OutageOutlook outlook = OutageOutlook.of(new CalledRoutes(route, byComponent.keySet()), source, isLed);
-            SourceRoute examined = new SourceRoute(route, outlook);
-            byId.put(route.getRouteId(), examined);
             String cause = isLed ? "its leadership has ended" : "it has lost its lease or got none in time";
             for (String warning : outlook.warnings()) {
                 LOG.warn(
@@ -77,9 +82,10 @@ public final class SourceRoutes extends LifecycleStrategySupport {
                         cause,
                         warning);
             }
-            Limit limit = outlook.ofConsumer().orShorter(outlook.ofTransactions());
-            if (!limit.equals(Limit.HOUR)) {
-                outlook.holdingComponents().forEach(component -> prepare(route, examined, limit, component));
+            if (source.has(Trait.CAN_WAIT)) {
+                SourceRoute examined = new SourceRoute(route, outlook);
+                byId.put(route.getRouteId(), examined);
+                outlook.holdingComponents().forEach(component -> prepare(route, examined, component));
             }
         } catch (RuntimeException | LinkageError unreadable) {
             LOG.warn(
@@ -89,11 +95,23 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         }
     }
 
-    /** Gives a route that has a time-out its clock, and warns if that time-out is too short. */
-    private void prepare(Route route, SourceRoute examined, Limit limit, String component) {
-        HoldBack holdBack = byComponent.get(route.getCamelContext().getComponent(component));
-        if (holdBack == null) {
+    /** Gives a route that has a time-out its clock, and warns of what holding back would cost it. */
+    private void prepare(Route route, SourceRoute examined, String component) {
+        OutageOutlook outlook = examined.outlook();
+        Limit limit = outlook.ofConsumer().orShorter(outlook.ofDelivery()).orShorter(outlook.ofTransactions());
+        if (limit.equals(Limit.HOUR) && !outlook.holdsTransaction()) {
             return;
+        }
+        HoldBack holdBack = byComponent.get(route.getCamelContext().getComponent(component));
+        if (holdBack == null || !holdBack.isWanted()) {
+            return;
+        }
+        if (outlook.holdsTransaction()) {
+            LOG.warn(
+                    "Route '{}' waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"
+                            + " its database connection, so the pool can run empty. Lock first, and then call a direct: route"
+                            + " that begins the transaction with transacted()",
+                    route.getRouteId());
         }
         examined.origins().use(holdBack.ticker());
         Duration wait = holdBack.takeoverWait();

@@ -2,6 +2,10 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.outline.ConsumerProfile;
+import io.camelredlock.component.internal.routes.Endpoints;
+import io.camelredlock.component.internal.routes.MasterRoute;
+import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -9,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Route;
+import org.apache.camel.StatefulService;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class Terms {
 
     private final Route route;
-    private final Source source;
+    private final ConsumerProfile consumer;
     private final Map<String, Term> byExchange = new ConcurrentHashMap<>();
 
-    Terms(Route route) {
+    Terms(Route route, ConsumerProfile consumer) {
         this.route = route;
-        this.source = new Source(route.getEndpoint());
+        this.consumer = consumer;
     }
 
     /** For the exchange that the consumer has created. Idempotent. */
@@ -44,6 +49,25 @@ final class Terms {
         return byExchange.get(origin.exchangeId);
     }
 
+    /**
+     * Whether a pause would make the route of a former leader skip a record that fails now. A ClusteredRoutePolicy may
+     * pause the consumer at any moment after the term. camel-master stops it instead, but a drain may have paused it.
+     */
+    boolean skipsAfterTerm() {
+        if (consumer.lossWhilePaused().isEmpty()) {
+            return false;
+        }
+        return Endpoints.isMaster(route)
+                ? mayBePaused(MasterRoute.delegateOf(route))
+                : NamespaceRoutes.stopsWithLeadership(route) || mayBePaused(route.getConsumer());
+    }
+
+    private static boolean mayBePaused(@Nullable Object consumer) {
+        return consumer instanceof StatefulService known
+                ? known.isSuspending() || known.isSuspended()
+                : consumer != null;
+    }
+
     /** The term of one exchange, which is forgotten when the consumer learns the outcome. */
     final class Term extends SynchronizationAdapter {
 
@@ -60,7 +84,7 @@ final class Terms {
 
         /** Whether the term is over, and a failure would now leave the item to the next leader. */
         boolean refuses() {
-            return (token.isEmpty() || !token.equals(leadership.token().get())) && !source.skipsAfterTerm(route);
+            return (token.isEmpty() || !token.equals(leadership.token().get())) && !skipsAfterTerm();
         }
 
         /** Whether a part of this exchange was refused. An aggregation strategy may have dropped that failure. */

@@ -146,8 +146,9 @@ final class WaitingRoom {
         return waiter.result;
     }
 
-    synchronized boolean isCrowded() {
-        return (outage != null || episode != null) && asking.size() + parked.size() >= CROWD;
+    /** The number of waiters; 0 unless there is an outage, or the room is catching up. */
+    synchronized int sizeInOutage() {
+        return outage != null || episode != null ? asking.size() + parked.size() : 0;
     }
 
     void close() {

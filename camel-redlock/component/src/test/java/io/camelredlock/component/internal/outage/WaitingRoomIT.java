@@ -49,7 +49,7 @@ class WaitingRoomIT {
     private final AtomicInteger asked = new AtomicInteger();
     private final AtomicInteger asking = new AtomicInteger();
     private final RedisNodes nodes = RedisNodes.start(1);
-    private final Origin origin = new Origin("original", false, Moment.now(null));
+    private final Origin origin = new Origin("original", false, Moment.now(null), null);
     private Redlock redlock;
     private WaitingRoom room;
 
@@ -191,7 +191,7 @@ class WaitingRoomIT {
                 .forEach(sideBySide ->
                         sideBySide.accept(Limit.HOUR.time().minus(TIMEOUT).toNanos()));
         hang();
-        assertThat(origin.restOf(Limit.HOUR).time()).isEqualTo(TIMEOUT);
+        assertThat(origin.restOf(Limit.HOUR, Limit.HOUR).time()).isEqualTo(TIMEOUT);
 
         assertThat(enter("a")).failsWithin(SOON).withThrowableThat().withMessageContaining("one hour");
 
@@ -232,7 +232,7 @@ class WaitingRoomIT {
             String name, Duration timeout, Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine) {
         return room.enter(
                 new Acquisition(redlock.request(name).timeout(timeout), true, engine, ForkJoinPool.commonPool()),
-                origin.restOf(Limit.HOUR),
+                origin.restOf(Limit.HOUR, Limit.HOUR),
                 origin.countWait(),
                 now -> false);
     }

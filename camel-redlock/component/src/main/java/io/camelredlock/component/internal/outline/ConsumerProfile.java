@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a consumer does with its items, given its options. {@link ConsumerTable} has a row for each kind.
+ *
+ * @param loss how it loses the item of a failed exchange, with the workaround
+ * @param lossWhilePaused the same, if that happens only while Camel has paused it
+ * @param deadline empty if the consumer extends it, or if a failed item would not come back
+ */
+public record ConsumerProfile(
+        Set<Trait> traits, Optional<String> loss, Optional<String> lossWhilePaused, Optional<Deadline> deadline) {
+
+    /** A consumer of an unknown kind has none of these. */
+    public enum Trait {
+        /** Nobody waits for its exchanges, so they may be held back during an outage. */
+        CAN_WAIT,
+        /** A failed item comes again, even if the consumer has closed meanwhile. */
+        REDELIVERS,
+        /** Its queue is in this JVM. */
+        IN_MEMORY,
+        /** A broker sends the next message, or the same one, as soon as an exchange has failed. */
+        PUSHED,
+        /** If its thread is freed, it receives an unfinished item a second time. */
+        RECEIVES_COPIES,
+        /** It opens a transaction on another resource than its broker before the route begins. */
+        OPENS_DATABASE
+    }
+
+    /** The time after which the source delivers an unfinished item again, and its name for a message. */
+    public record Deadline(Duration time, String name) {}
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+}
