@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
-import io.camelredlock.benchmarks.clients.ClientProcess;
 import io.camelredlock.testkit.JvmProcess;
 import java.io.File;
 import java.nio.file.Files;
@@ -17,14 +16,13 @@ import java.util.stream.Stream;
  * Runs benchmarks one after the other, each in a JVM of its own: those named as arguments, or all of them. {@code quick} among the
  * arguments makes each short, and {@code embedded} selects the test kit's Redis instead of the installed one.
  * {@code baseline=FOLDER} adds the engine of an earlier release, whose jars are in that folder, to the clients that run in processes.
- * The exit status is 0 if all finished.
+ * Any other {@code NAME=VALUE} is a setting of a benchmark. The exit status is 0 if all finished.
  */
 public final class Benchmarks {
 
     private static final String QUICK = "quick";
     private static final String EVERYTHING = "all";
     private static final String EMBEDDED = "embedded";
-    private static final String BASELINE = ClientProcess.BASELINE + "=";
     private static final List<String> ALL = List.of(
             "Pairs",
             "OwnCores",
@@ -36,6 +34,7 @@ public final class Benchmarks {
             "TakeoverCost",
             "EventCosts",
             "IdleCost",
+            "RedisCost",
             "Namespaces",
             "Spreading",
             "PartitionCosts",
@@ -58,7 +57,7 @@ public final class Benchmarks {
                 .filter(word -> !word.isBlank())
                 .toList();
         List<String> named = words.stream()
-                .filter(word -> !List.of(QUICK, EVERYTHING, EMBEDDED).contains(word) && !word.startsWith(BASELINE))
+                .filter(word -> !List.of(QUICK, EVERYTHING, EMBEDDED).contains(word) && !word.contains("="))
                 .toList();
         String[] scale = words.contains(QUICK) ? new String[] {QUICK} : new String[0];
         Optional<Path> server = words.contains(EMBEDDED) ? Optional.empty() : installedServer();
@@ -67,7 +66,7 @@ public final class Benchmarks {
                         .orElse("the test kit's, which runs scripts at half the usual speed on Linux"));
         List<String> options = new ArrayList<>(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=off"));
         server.ifPresent(binary -> options.add("-Dredis.binary=" + binary));
-        words.stream().filter(word -> word.startsWith(BASELINE)).forEach(word -> options.add("-D" + word));
+        words.stream().filter(word -> word.contains("=")).forEach(word -> options.add("-D" + word));
         boolean isComplete = true;
         for (String name : named.isEmpty() ? ALL : named) {
             isComplete &= run(name, options, scale);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -88,11 +89,22 @@ final class IdleCost {
         return service;
     }
 
-    /** Only MONITOR tells a command that the member has sent from one that a script runs. */
     private static void count(RedisNode node, int seconds, Row row) {
+        Commands commands = commands(node, seconds);
+        double scale = Duration.ofDays(30).toSeconds() / 1e6 / seconds;
+        row.with("millionsSentPerMonth", commands.sent() * scale).with("withThoseInScripts", commands.all() * scale);
+    }
+
+    record Commands(double sent, double all) {}
+
+    /** Only MONITOR tells a command that the member has sent from one that a script runs. */
+    static Commands commands(RedisNode node, int seconds) {
         LongAdder sent = new LongAdder();
         LongAdder all = new LongAdder();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        // Only a command ends the monitor, and a client may send none.
+        Future<?> last = CompletableFuture.runAsync(
+                () -> node.command("PING"), CompletableFuture.delayedExecutor(seconds + 1L, TimeUnit.SECONDS));
         try (Jedis connection = node.jedis()) {
             connection.monitor(new JedisMonitor() {
                 @Override
@@ -106,8 +118,7 @@ final class IdleCost {
                 }
             });
         }
-        double scale = Duration.ofDays(30).toSeconds() / 1e6 / seconds;
-        row.with("millionsSentPerMonth", sent.doubleValue() * scale)
-                .with("withThoseInScripts", all.doubleValue() * scale);
+        last.cancel(false);
+        return new Commands(sent.doubleValue(), all.doubleValue());
     }
 }

@@ -87,7 +87,7 @@ final class Runner {
                 .mapToDouble(i -> figure.applyAsDouble(laps.get(i)) / figure.applyAsDouble(base.laps.get(i))));
     }
 
-    private static double median(DoubleStream figures) {
+    static double median(DoubleStream figures) {
         double[] sorted = figures.sorted().toArray();
         return sorted[sorted.length / 2];
     }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks.clients;
 
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
@@ -10,11 +12,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Scanner;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.camel.impl.DefaultCamelContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +38,7 @@ final class ClientMain implements ElectionListener {
 
     private final String kind;
     private final BlockingQueue<Long> gains = new LinkedBlockingQueue<>();
+    private final AtomicLong names = new AtomicLong(1_000_000);
     private @Nullable LockClient client;
     private Runnable giveUp = () -> {};
 
@@ -34,7 +46,7 @@ final class ClientMain implements ElectionListener {
         this.kind = kind;
     }
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws Exception {
         ClientMain main = new ClientMain(arguments[0]);
         Scanner orders = new Scanner(System.in, StandardCharsets.UTF_8);
         while (orders.hasNextLine()) {
@@ -51,7 +63,7 @@ final class ClientMain implements ElectionListener {
     }
 
     /** Unless the order has a result of its own, returns the time at which it began. */
-    private Object execute(String[] order) throws InterruptedException {
+    private Object execute(String[] order) throws Exception {
         long start = now();
         switch (order[0]) {
             case "connect" ->
@@ -64,6 +76,8 @@ final class ClientMain implements ElectionListener {
                                 : RedlockOptions.defaults());
             case "disconnect" -> client().close();
             case "hold" -> hold(Integer.parseInt(order[1]));
+            case "names" -> lockNewNames(Integer.parseInt(order[1]), Integer.parseInt(order[2]));
+            case "join" -> join(order[1]);
             case "unlock", "stop" -> giveUp.run();
             case "start" -> {
                 return campaign(order[1]);
@@ -103,6 +117,37 @@ final class ClientMain implements ElectionListener {
         for (int i = 0; i < leases; i++) {
             client().hold(Callers.resource(client(), i));
         }
+    }
+
+    private void lockNewNames(int count, int callers) throws InterruptedException, ExecutionException {
+        Callable<Boolean> caller = () -> {
+            for (int i = 0; i < count / callers; i++) {
+                Runnable release = client().lock("order-" + names.incrementAndGet());
+                try {
+                    release.run();
+                } catch (QuorumUnreachableException late) {
+                    System.err.println("The machine is busy, and Redis gets a release late: " + late.getMessage());
+                }
+            }
+            return true;
+        };
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<Boolean>> ends = threads.invokeAll(Collections.nCopies(callers, caller));
+        threads.shutdown();
+        for (Future<Boolean> end : ends) {
+            end.get();
+        }
+    }
+
+    /** Connects as an application does, with a cluster service. */
+    private void join(String addresses) throws Exception {
+        RedlockClusterService service = new RedlockClusterService();
+        service.setNodes(addresses);
+        DefaultCamelContext context = new DefaultCamelContext();
+        context.disableJMX();
+        context.addService(service);
+        context.start();
+        client = new Engine(kind, service.redlock());
     }
 
     private long campaign(String namespace) {
