@@ -7,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Marks;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNode;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.ConsumerTemplate;
@@ -57,6 +61,52 @@ final class FinishedFilesIT extends TwoOnceMembers {
         a.once.forget("outdates all answers");
         assertThat(roundTripsOfAPoll()).isLessThanOrEqualTo(6);
         assertThat(journal.entries()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @Tag("camel-contract")
+    @ValueSource(
+            strings = {
+                "include=.*csv",
+                "exclude=.*tar",
+                "includeExt=txt,CSV",
+                "excludeExt=tar",
+                "antInclude=in/*.csv",
+                "antExclude=*.tar",
+                "minDepth=2",
+                "filterFile=${file:ext} == 'csv'",
+                "doneFileName=ready"
+            })
+    void aPollComputesNoKeyOfAnExcludedFile(String filter) throws Exception {
+        Files.createDirectories(folder.resolve("in"));
+        for (String file : List.of("in/order.csv", "in/.hidden.csv", "backup.tar")) {
+            Files.writeString(folder.resolve(file), file);
+        }
+        if (filter.startsWith("done")) {
+            Files.createFile(folder.resolve("in/ready"));
+        }
+        ContentKey key = new ContentKey();
+        a.context.getRegistry().bind("content", key);
+
+        a.start(r -> r.from(uri(
+                        "file",
+                        READ_LOCK
+                                + "&noop=true&recursive=true&idempotentRepository=#once&idempotentKey=${bean:content}&"
+                                + filter))
+                .process(work));
+
+        soon().until(() -> journal.has("in/order.csv"));
+        assertThat(key.read).containsExactly("order.csv");
+    }
+
+    /** A key that has to read its file. */
+    public static final class ContentKey {
+        private final Set<String> read = ConcurrentHashMap.newKeySet();
+
+        public String of(File file) throws IOException {
+            read.add(file.getName());
+            return Files.readString(file.toPath());
+        }
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** Computes the keys of a folder's files as Camel does. The JVM loads this class only with camel-file. Thread-safe. */
 final class ListedFolder implements FinishedKeys.Folder {
 
-    /** A look ahead ignores the endpoint's filters, which may keep Camel out of a huge tree. */
+    /** A look ahead ignores the application's filters, which may keep Camel out of a huge tree. */
     private static final int MOST_FILES = 200_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ListedFolder.class);
@@ -58,7 +58,7 @@ final class ListedFolder implements FinishedKeys.Folder {
     @Override
     public List<String> keys() {
         List<String> keys = new ArrayList<>();
-        if (endpoint instanceof FileEndpoint && endpoint.getFileName() == null) {
+        if (endpoint instanceof FileEndpoint local && new FolderFilters(local).allowLookAhead()) {
             collect(root(), 1, keys);
         }
         return keys;
@@ -67,12 +67,15 @@ final class ListedFolder implements FinishedKeys.Folder {
     /** If files are moved, a subfolder may be their target, and a read would keep their marks alive. */
     private void collect(File directory, int depth, List<String> keys) {
         File[] entries = Objects.requireNonNullElse(directory.listFiles(), new File[0]);
+        FolderFilters filters = new FolderFilters((FileEndpoint) endpoint);
         boolean descends = keepsFiles() && endpoint.isRecursive() && depth < endpoint.getMaxDepth();
         for (int i = 0; i < entries.length && keys.size() < MOST_FILES; i++) {
             File entry = entries[i];
             if (!entry.isDirectory()) {
-                keyOf(entry).ifPresent(keys::add);
-            } else if (descends && !entry.getName().startsWith(".") && !Files.isSymbolicLink(entry.toPath())) {
+                if (filters.acceptFile(entry, depth)) {
+                    keyOf(entry).ifPresent(keys::add);
+                }
+            } else if (descends && filters.acceptDirectory(entry) && !Files.isSymbolicLink(entry.toPath())) {
                 collect(entry, depth + 1, keys);
             }
         }
