@@ -40,7 +40,7 @@ public class Quickstart extends RouteBuilder {
         // Runs on all members, but never on the same order at once.
         from("timer:orders?period=1000")
                 .setHeader("order", simple("${random(3)}"))
-                .toD("redlock:order-${header.order}")
+                .to("redlock:orders?lockName=order-${header.order}")
                 .log("Working on order ${header.order}");
     }
 }

@@ -14,7 +14,7 @@ public class Application extends RouteBuilder {
     @Override
     public void configure() {
         from("timer:orders?period=200")
-                .toD("redlock:order-${exchangeProperty.CamelTimerCounter}")
+                .to("redlock:orders?lockName=order-${exchangeProperty.CamelTimerCounter}")
                 .log("Lock taken, token ${header.CamelRedlockFencingToken}");
     }
 }

@@ -3,5 +3,5 @@
     from:
       uri: "direct:orders"
       steps:
-        - toD: "redlock:order-${header.orderId}"
+        - to: "redlock:orders?lockName=order-${header.orderId}"
         - to: "bean:work"

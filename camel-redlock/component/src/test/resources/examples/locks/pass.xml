@@ -1,12 +1,12 @@
 <camel>
   <route id="begin">
     <from uri="direct:begin"/>
-    <toD uri="redlock:case-${header.case}?scope=manual&amp;maxHold=1h"/>
+    <to uri="redlock:cases?lockName=case-${header.case}&amp;scope=manual&amp;maxHold=1h"/>
     <wireTap uri="direct:finish"/>
   </route>
   <route id="finish">
     <from uri="direct:finish"/>
     <to uri="bean:work"/>
-    <toD uri="redlock:case-${header.case}?operation=release"/>
+    <to uri="redlock:cases?lockName=case-${header.case}&amp;operation=release"/>
   </route>
 </camel>

@@ -3,7 +3,7 @@
     from:
       uri: "direct:begin"
       steps:
-        - toD: "redlock:case-${header.case}?scope=manual&maxHold=1h"
+        - to: "redlock:cases?lockName=case-${header.case}&scope=manual&maxHold=1h"
         - wireTap:
             uri: "direct:finish"
 - route:
@@ -12,4 +12,4 @@
       uri: "direct:finish"
       steps:
         - to: "bean:work"
-        - toD: "redlock:case-${header.case}?operation=release"
+        - to: "redlock:cases?lockName=case-${header.case}&operation=release"

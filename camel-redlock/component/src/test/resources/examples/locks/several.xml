@@ -1,7 +1,7 @@
 <camel>
   <route id="several">
     <from uri="direct:transfer"/>
-    <toD uri="redlock:${header.from}|${header.to}?separator=|"/>
+    <to uri="redlock:accounts?lockName=${header.from}|${header.to}&amp;separator=|"/>
     <to uri="bean:work"/>
   </route>
 </camel>

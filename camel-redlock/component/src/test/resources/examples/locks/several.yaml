@@ -3,5 +3,5 @@
     from:
       uri: "direct:transfer"
       steps:
-        - toD: "redlock:${header.from}|${header.to}?separator=|"
+        - to: "redlock:accounts?lockName=${header.from}|${header.to}&separator=|"
         - to: "bean:work"

@@ -45,6 +45,8 @@ public class RedlockEndpointConfigurer extends PropertyConfigurerSupport impleme
         case "initialEvent": target.setInitialEvent(property(camelContext, boolean.class, value)); return true;
         case "lazystartproducer":
         case "lazyStartProducer": target.setLazyStartProducer(property(camelContext, boolean.class, value)); return true;
+        case "lockname":
+        case "lockName": target.setLockName(property(camelContext, java.lang.String.class, value)); return true;
         case "maxhold":
         case "maxHold": target.setMaxHold(property(camelContext, java.time.Duration.class, value).toMillis()); return true;
         case "minhold":
@@ -88,6 +90,8 @@ public class RedlockEndpointConfigurer extends PropertyConfigurerSupport impleme
         case "initialEvent": return boolean.class;
         case "lazystartproducer":
         case "lazyStartProducer": return boolean.class;
+        case "lockname":
+        case "lockName": return java.lang.String.class;
         case "maxhold":
         case "maxHold": return long.class;
         case "minhold":
@@ -132,6 +136,8 @@ public class RedlockEndpointConfigurer extends PropertyConfigurerSupport impleme
         case "initialEvent": return target.isInitialEvent();
         case "lazystartproducer":
         case "lazyStartProducer": return target.isLazyStartProducer();
+        case "lockname":
+        case "lockName": return target.getLockName();
         case "maxhold":
         case "maxHold": return target.getMaxHold();
         case "minhold":

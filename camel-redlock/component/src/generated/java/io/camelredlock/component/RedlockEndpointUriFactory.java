@@ -23,7 +23,7 @@ public class RedlockEndpointUriFactory extends org.apache.camel.support.componen
     private static final Set<String> SECRET_PROPERTY_NAMES;
     private static final Map<String, String> MULTI_VALUE_PREFIXES;
     static {
-        Set<String> props = new HashSet<>(23);
+        Set<String> props = new HashSet<>(24);
         props.add("bridgeErrorHandler");
         props.add("catchUp");
         props.add("exceptionHandler");
@@ -35,6 +35,7 @@ public class RedlockEndpointUriFactory extends org.apache.camel.support.componen
         props.add("holdUntilCommit");
         props.add("initialEvent");
         props.add("lazyStartProducer");
+        props.add("lockName");
         props.add("maxHold");
         props.add("minHold");
         props.add("onLost");

@@ -4,18 +4,24 @@ package io.camelredlock.component;
 import io.camelredlock.component.internal.engine.ComponentOptions;
 import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.component.internal.lock.ComponentLocks;
+import io.camelredlock.component.internal.lock.LockName;
 import io.camelredlock.component.internal.monitor.LockRoutes;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.steps.LossGuard;
 import io.camelredlock.component.internal.tick.TickJobs;
 import io.camelredlock.core.Redlock;
+import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.camel.Endpoint;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.spi.Metadata;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spi.annotations.Component;
 import org.apache.camel.support.DefaultComponent;
+import org.apache.camel.util.URISupport;
+import org.apache.camel.util.UnsafeUriCharactersEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +51,27 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
             label = "security",
             defaultValue = "false")
     private boolean useGlobalSslContextParameters;
+
+    /** Camel would decode a plus or percent sign in {@code lockName}, and the lock would get another name. */
+    @Override
+    public boolean useRawUri() {
+        return true;
+    }
+
+    /** Takes only {@code lockName} raw, and decodes the rest of the URI as Camel does for other components. */
+    @Override
+    public Endpoint createEndpoint(String uri, @Nullable Map<String, Object> properties) throws Exception {
+        Optional<LockName.Written> lockName = LockName.in(uri);
+        String normalized = UnsafeUriCharactersEncoder.encode(URISupport.normalizeUri(uri));
+        Map<String, Object> decoded = new LinkedHashMap<>(URISupport.parseParameters(new URI(normalized)));
+        if (properties != null) {
+            decoded.putAll(properties);
+        }
+        lockName.ifPresent(option -> decoded.put(option.key(), "")); // Camel would take "#…" for a bean
+        Endpoint endpoint = super.createEndpoint(normalized, decoded);
+        lockName.ifPresent(option -> ((RedlockEndpoint) endpoint).setLockName(option.text()));
+        return endpoint;
+    }
 
     @Override
     protected Endpoint createEndpoint(String uri, String remaining, Map<String, Object> parameters) throws Exception {

@@ -45,6 +45,12 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     @Metadata(required = true)
     private String resource;
 
+    @UriParam(
+            label = "producer",
+            description =
+                    "A Simple expression that names the lock for each exchange, in place of the resource and its override header. Use it with to, not toD.")
+    private @Nullable String lockName;
+
     @UriParam(label = "producer", description = "The operation to perform.", defaultValue = "acquire")
     private RedlockOperation operation = RedlockOperation.acquire;
 
@@ -183,6 +189,10 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
             throw new IllegalArgumentException("catchUp needs operation=oncePerTick and must not be negative, but is "
                     + catchUp + " ms with operation=" + operation);
         }
+        if (catchUp > 0 && lockName != null) {
+            throw new IllegalArgumentException(
+                    "catchUp cannot be combined with lockName: a missed tick has no exchange that could name its job");
+        }
         return new RedlockProducer(this, locks, isTick ? tickStep() : EndpointStep.LOCK);
     }
 
@@ -204,6 +214,10 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     @Override
     public Consumer createConsumer(Processor processor) throws Exception {
+        if (lockName != null) {
+            throw new IllegalArgumentException(
+                    "lockName is not an option of a consumer: name the namespace after redlock:");
+        }
         RedlockConsumer consumer = new RedlockConsumer(this, processor, changed -> watches.apply(resource, changed));
         configureConsumer(consumer);
         return consumer;
@@ -216,6 +230,15 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     /** Sets the name of the lock, or the namespace of a consumer. */
     public void setResource(String resource) {
         this.resource = resource;
+    }
+
+    public @Nullable String getLockName() {
+        return lockName;
+    }
+
+    /** Sets the Simple expression that names the lock for each exchange; null to use the resource. */
+    public void setLockName(@Nullable String lockName) {
+        this.lockName = lockName;
     }
 
     public RedlockOperation getOperation() {

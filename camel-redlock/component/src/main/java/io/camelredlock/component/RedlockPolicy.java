@@ -87,6 +87,13 @@ public class RedlockPolicy implements Policy, LockSettings, LockPolicy {
             defaultValue = "true")
     private boolean holdUntilCommit = true;
 
+    @Metadata(
+            label = "advanced",
+            description =
+                    "Whether to block the calling thread, so that a consumer keeps its order. A block in a transaction always does.",
+            defaultValue = "false")
+    private boolean synchronous;
+
     /** Resolves property placeholders in options that were set in Java. */
     @Override
     public void beforeWrap(Route route, NamedNode definition) {
@@ -232,5 +239,14 @@ public class RedlockPolicy implements Policy, LockSettings, LockPolicy {
     /** Sets whether a lock lasts until the transaction of the route's caller has ended. */
     public void setHoldUntilCommit(boolean holdUntilCommit) {
         this.holdUntilCommit = holdUntilCommit;
+    }
+
+    public boolean isSynchronous() {
+        return synchronous;
+    }
+
+    /** Sets whether the route's thread waits for the lock and then runs the block itself. */
+    public void setSynchronous(boolean synchronous) {
+        this.synchronous = synchronous;
     }
 }

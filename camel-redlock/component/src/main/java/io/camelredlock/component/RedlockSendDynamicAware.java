@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.lock.LockName;
 import java.util.Map;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
@@ -33,6 +34,7 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
     @Override
     public DynamicAwareEntry prepare(Exchange exchange, String uri, String originalUri) {
         String options = written(originalUri).options(exchange);
+        LockName.refuseIn(options);
         int begin = getScheme().length() + 1 + (originalUri.startsWith(getScheme() + "://") ? 2 : 0);
         if (!uri.endsWith(options) || uri.length() < begin + options.length()) {
             throw new IllegalArgumentException(

@@ -23,7 +23,7 @@ public class ChangeOrderRoute extends RouteBuilder {
                 .setBody(constant("Orders cannot be changed right now."));
 
         from("direct:change-order")
-                .toD("redlock:order-${header.orderId}?timeout=2s")
+                .to("redlock:orders?lockName=order-${header.orderId}&timeout=2s")
                 .to("bean:orders");
     }
 }

@@ -28,7 +28,9 @@ class OrderRouteIT extends CamelTestSupport {
         return new RouteBuilder() {
             @Override
             public void configure() {
-                from("direct:orders").toD("redlock:order-${body}").to("mock:locked");
+                from("direct:orders")
+                        .to("redlock:orders?lockName=order-${body}")
+                        .to("mock:locked");
             }
         };
     }

@@ -9,7 +9,7 @@ public class QueuedOrdersRoute extends RouteBuilder {
     @Override
     public void configure() {
         from("jms:orders?transacted=true")
-                .toD("redlock:order-${header.orderId}")
+                .to("redlock:orders?lockName=order-${header.orderId}")
                 .to("bean:orders");
     }
 }

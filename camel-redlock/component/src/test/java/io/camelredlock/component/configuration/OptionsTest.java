@@ -55,8 +55,9 @@ final class OptionsTest {
             Map.entry("exchangePattern", "InOut")));
 
     /** These options exclude some of the above, and each other. */
-    private static final List<Map<String, String>> RECIPES =
-            List.of(Map.of("permits", "5"), Map.of("operation", "oncePerTick", "period", "60000", "catchUp", "90000"));
+    private static final List<Map<String, String>> RECIPES = List.of(
+            Map.of("permits", "5", "lockName", "order-${header.id}"),
+            Map.of("operation", "oncePerTick", "period", "60000", "catchUp", "90000"));
 
     /** A value other than the default for each option of the component that does not take a bean. */
     private static Map<String, String> componentOptions() throws Exception {

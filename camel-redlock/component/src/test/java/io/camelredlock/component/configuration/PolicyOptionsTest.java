@@ -41,6 +41,7 @@ final class PolicyOptionsTest {
             Map.entry("timeout", "7000"),
             Map.entry("maxHold", "90000"),
             Map.entry("minHold", "1000"),
+            Map.entry("synchronous", "true"),
             Map.entry("onLost", "ignore"),
             Map.entry("holdUntilCommit", "false"),
             Map.entry("failIfNotAcquired", "false")));
@@ -70,6 +71,7 @@ final class PolicyOptionsTest {
         policy.setOnLost(OnLost.ignore);
         policy.setFailIfNotAcquired(false);
         policy.setHoldUntilCommit(false);
+        policy.setSynchronous(true);
 
         assertThat(read(policy)).isEqualTo(OPTIONS);
     }

@@ -28,6 +28,9 @@ final class DynamicKeysIT extends OneLockContext {
                 from("direct:key")
                         .toD("redlock:order-${header.key}?operation=tryAcquire&timeout=10s")
                         .process(this::observe);
+                from("direct:named")
+                        .to("redlock:orders?lockName=order-${header.key}&timeout=10s")
+                        .process(this::observe);
                 from("direct:bare").toD("redlock://${header.key}").process(this::observe);
                 from("direct:options")
                         .toD("redlock:${header.key}?timeout={{wait}}&ttl=${header.time}")
@@ -75,6 +78,9 @@ final class DynamicKeysIT extends OneLockContext {
         assertThat(locks.journal.entries()).containsExactly("order-" + key);
         assertThat(done.getMessage().getHeaders()).doesNotContainKey(RedlockConstants.OVERRIDE_RESOURCE);
         locks.awaitFree("order-" + key);
+        assertThat(locks.send("direct:named", Map.of("key", key)).getException())
+                .isNull();
+        assertThat(locks.journal.entries()).containsExactly("order-" + key, "order-" + key);
     }
 
     @Test

@@ -10,7 +10,9 @@ enum LockExamples {
     key(new RouteBuilder() {
         @Override
         public void configure() {
-            from("direct:orders").toD("redlock:order-${header.orderId}").to("bean:work");
+            from("direct:orders")
+                    .to("redlock:orders?lockName=order-${header.orderId}")
+                    .to("bean:work");
         }
     }),
     choose(new RouteBuilder() {
@@ -29,7 +31,7 @@ enum LockExamples {
         @Override
         public void configure() {
             from("direct:transfer")
-                    .toD("redlock:${header.from}|${header.to}?separator=|")
+                    .to("redlock:accounts?lockName=${header.from}|${header.to}&separator=|")
                     .to("bean:work");
         }
     }),
@@ -61,23 +63,23 @@ enum LockExamples {
         @Override
         public void configure() {
             from("direct:begin")
-                    .toD("redlock:case-${header.case}?scope=manual&maxHold=1h")
+                    .to("redlock:cases?lockName=case-${header.case}&scope=manual&maxHold=1h")
                     .wireTap("direct:finish");
 
-            from("direct:finish").to("bean:work").toD("redlock:case-${header.case}?operation=release");
+            from("direct:finish").to("bean:work").to("redlock:cases?lockName=case-${header.case}&operation=release");
         }
     }),
     handover(new RouteBuilder() {
         @Override
         public void configure() {
             from("direct:pick")
-                    .toD("redlock:parcel-${header.parcel}")
+                    .to("redlock:parcels?lockName=parcel-${header.parcel}")
                     .to("bean:work")
-                    .toD("redlock:parcel-${header.parcel}?operation=handover&handoverTtl=8s")
+                    .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=handover&handoverTtl=8s")
                     .to("jms:pack");
 
             from("jms:pack")
-                    .toD("redlock:parcel-${header.parcel}?operation=adopt")
+                    .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=adopt")
                     .to("bean:work");
         }
     }),

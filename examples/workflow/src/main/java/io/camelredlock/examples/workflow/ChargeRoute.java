@@ -23,9 +23,9 @@ final class ChargeRoute extends RouteBuilder {
                 .process(exchange -> System.out.println("REFUSED " + exchange.getProperty("CamelExceptionCaught")));
 
         from(queue)
-                .toD("redlock:order-${header.order}?operation=adopt")
+                .to("redlock:orders?lockName=order-${header.order}&operation=adopt")
                 .process(new WriteStep("charge", orders, pause))
-                .toD("redlock:order-${header.order}?operation=handover&handoverTtl=20s")
+                .to("redlock:orders?lockName=order-${header.order}&operation=handover&handoverTtl=20s")
                 .to("jms:ship");
     }
 }

@@ -15,13 +15,13 @@ final class ReserveRoute extends RouteBuilder {
     @Override
     public void configure() {
         from("jms:orders?concurrentConsumers=4")
-                .toD("redlock:order-${header.order}?timeout=2m")
+                .to("redlock:orders?lockName=order-${header.order}&timeout=2m")
                 .process(new WriteStep("reserve", orders, () -> {}))
                 .to("seda:reserved");
 
         from("seda:reserved")
                 .process(new WriteStep("pack", orders, () -> {}))
-                .toD("redlock:order-${header.order}?operation=handover&handoverTtl=20s")
+                .to("redlock:orders?lockName=order-${header.order}&operation=handover&handoverTtl=20s")
                 .to("jms:charge");
     }
 }

@@ -15,7 +15,7 @@ final class ShipRoute extends RouteBuilder {
     @Override
     public void configure() {
         from("jms:ship")
-                .toD("redlock:order-${header.order}?operation=adopt")
+                .to("redlock:orders?lockName=order-${header.order}&operation=adopt")
                 .process(new WriteStep("ship", orders, () -> {}));
     }
 }

@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.key;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters.Event;
 import io.camelredlock.component.internal.lock.ComponentLocks;
+import io.camelredlock.component.internal.lock.DefaultTextWarning;
 import io.camelredlock.component.internal.steps.WorkEndSteps;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.core.Lease;
@@ -39,6 +40,7 @@ public final class RepositoryKeys {
     private final ComponentLocks locks;
     private final TakenKey.Endings endings = new KeyEndings();
     private final AtomicBoolean pollsFail = new AtomicBoolean();
+    private final DefaultTextWarning defaultText = new DefaultTextWarning();
     private final TakenKeys taken;
     private final FinishedKeys finished;
     private volatile @Nullable EngineOnce current;
@@ -201,6 +203,7 @@ public final class RepositoryKeys {
     }
 
     private void keep(TakenKey own, @Nullable Exchange owner) {
+        defaultText.check(own.key());
         Lease lease = own.lease();
         Ticker ticker = locks.redlock().ticker();
         taken.add(own, owner);

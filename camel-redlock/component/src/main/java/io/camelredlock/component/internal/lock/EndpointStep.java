@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.lock;
 import io.camelredlock.component.LockNotHeldException;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
 
 /** A producer's work on an exchange: an operation on a lock, or a recipe that builds on those. */
 @FunctionalInterface
@@ -11,8 +12,8 @@ public interface EndpointStep {
 
     EndpointStep LOCK = LockOperations::begin;
 
-    /** Runs when the producer starts, after the options have been checked. */
-    default void start(CamelContext context, String resource) throws Exception {}
+    /** Runs when the producer starts, after the options have been checked. The resource is null if each exchange has its own. */
+    default void start(CamelContext context, @Nullable String resource) throws Exception {}
 
     StepResult.Pending begin(LockOperations operations, LockCall call, Exchange exchange) throws LockNotHeldException;
 }

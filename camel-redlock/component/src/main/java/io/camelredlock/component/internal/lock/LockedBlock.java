@@ -26,6 +26,7 @@ public final class LockedBlock extends DelegateAsyncProcessor {
     private final ComponentLocks locks;
     private final RedlockPolicy policy;
     private final Expression resource;
+    private final DefaultTextWarning defaultText = new DefaultTextWarning();
 
     public LockedBlock(
             CamelContext context, ComponentLocks locks, RedlockPolicy policy, Expression resource, Processor steps) {
@@ -49,11 +50,13 @@ public final class LockedBlock extends DelegateAsyncProcessor {
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        boolean synchronous = Transactions.isOpen(exchange);
+        boolean synchronous = policy.isSynchronous() || Transactions.isOpen(exchange);
         try {
             Executor threads = locks.resultThreads(synchronous);
             LockOperations operations = new LockOperations(locks, policy, threads);
-            List<String> names = ResourceNames.of(resource.evaluate(exchange, Object.class), policy.getSeparator());
+            Object value = NameText.evaluate(resource, policy.getResource(), exchange);
+            List<String> names = ResourceNames.of(value, policy.getSeparator(), exchange);
+            names.forEach(defaultText::check);
             StepResult.Pending pending = operations.acquire(LockCall.acquire(names, policy), exchange);
             boolean holdBack =
                     Backlog.holdsBack(policy, exchange) && names.get(0).equals(policy.getResource());

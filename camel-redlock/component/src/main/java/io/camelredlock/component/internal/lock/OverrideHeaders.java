@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.component.internal.options.OptionValues;
 import io.camelredlock.core.LeaseRequest;
 import java.time.Duration;
+import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +32,20 @@ record OverrideHeaders(
                 message.removeHeader(RedlockConstants.OVERRIDE_HANDOVER_TTL));
     }
 
+    OverrideHeaders withResource(String name) {
+        return new OverrideHeaders(operation, name, ttl, timeout, extendBy, handoverTtl);
+    }
+
     /**
      * Returns the endpoint's options with these overrides.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
-    LockCall applyTo(RedlockEndpoint endpoint) {
+    LockCall applyTo(RedlockEndpoint endpoint, Exchange exchange) {
         return new LockCall(
                 operationOr(endpoint.getOperation()),
-                ResourceNames.of(resource == null ? endpoint.getResource() : resource, endpoint.getSeparator()),
+                ResourceNames.of(
+                        resource == null ? endpoint.getResource() : resource, endpoint.getSeparator(), exchange),
                 duration(RedlockConstants.OVERRIDE_TTL, ttl, endpoint.getTtl()),
                 duration(RedlockConstants.OVERRIDE_TIMEOUT, timeout, endpoint.getTimeout()),
                 duration(RedlockConstants.OVERRIDE_EXTEND_BY, extendBy, endpoint.getExtendBy()),

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.LockNotHeldException;
-import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.internal.work.Transactions;
 import io.camelredlock.core.Redlock;
@@ -10,6 +9,7 @@ import java.util.concurrent.Executor;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.DefaultAsyncProducer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one endpoint. Blocks the route's thread only with {@code synchronous}, or in a transaction. */
 public final class RedlockProducer extends DefaultAsyncProducer {
@@ -17,12 +17,15 @@ public final class RedlockProducer extends DefaultAsyncProducer {
     private final RedlockEndpoint endpoint;
     private final ComponentLocks locks;
     private final EndpointStep step;
+    private final @Nullable LockName lockName;
+    private final DefaultTextWarning defaultText = new DefaultTextWarning();
 
     public RedlockProducer(RedlockEndpoint endpoint, ComponentLocks locks, EndpointStep step) {
         super(endpoint);
         this.endpoint = endpoint;
         this.locks = locks;
         this.step = step;
+        this.lockName = endpoint.getLockName() == null ? null : new LockName(endpoint.getLockName(), endpoint);
     }
 
     /** Rejects options with which every exchange would fail. */
@@ -35,15 +38,21 @@ public final class RedlockProducer extends DefaultAsyncProducer {
         LockRules.checkResource(endpoint, endpoint.getResource(), redlock);
         LockRules.checkHandoverTtl(endpoint.getHandoverTtl(), redlock);
         LockRules.checkTick(endpoint, endpoint.getOperation(), endpoint.getPeriod());
-        step.start(endpoint.getCamelContext(), endpoint.getResource());
+        step.start(endpoint.getCamelContext(), lockName == null ? endpoint.getResource() : null);
     }
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
         boolean synchronous = endpoint.isSynchronous() || Transactions.isOpen(exchange);
         try {
-            boolean isFixed = exchange.getMessage().getHeader(RedlockConstants.OVERRIDE_RESOURCE) == null;
-            LockCall call = OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint);
+            OverrideHeaders overrides = OverrideHeaders.takeFrom(exchange.getMessage());
+            if (lockName != null) {
+                overrides = overrides.withResource(lockName.of(exchange));
+            }
+            boolean isFixed =
+                    overrides.resource() == null || overrides.resource().equals(endpoint.getLockName());
+            LockCall call = overrides.applyTo(endpoint, exchange);
+            call.resources().forEach(defaultText::check);
             Executor threads = locks.resultThreads(synchronous);
             LockOperations operations = new LockOperations(locks, endpoint, threads);
             boolean holdBack = Backlog.holdsBack(endpoint, exchange) && isFixed;

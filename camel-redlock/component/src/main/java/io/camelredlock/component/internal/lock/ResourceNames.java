@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import java.lang.reflect.Array;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.camel.Exchange;
 import org.apache.camel.util.StringHelper;
 import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
 
 /** Extracts the names of resources from URIs, headers and expressions. Only names in a URI are decoded. */
 public final class ResourceNames {
@@ -23,15 +27,30 @@ public final class ResourceNames {
         return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    /** Takes the elements of a collection or array literally, and splits a text at the separator, if any. */
-    static List<String> of(@Nullable Object value, @Nullable String separator) {
+    /** Takes the elements of a collection, an array or several XML nodes literally, and splits any other value. */
+    static List<String> of(@Nullable Object value, @Nullable String separator, Exchange exchange) {
+        if (value == null) {
+            return of("", separator);
+        }
+        Stream<?> several = elementsOf(value);
+        return several == null
+                ? of(NameText.of(value, exchange), separator)
+                : checked(several.map(one -> NameText.of(one, exchange)).toList());
+    }
+
+    private static @Nullable Stream<?> elementsOf(Object value) {
         if (value instanceof Collection<?> several) {
-            return checked(several.stream().map(String::valueOf).toList());
+            return several.stream();
         }
-        if (value instanceof Object[] several) {
-            return checked(Arrays.stream(several).map(String::valueOf).toList());
+        if (value instanceof NodeList nodes && !(value instanceof Node) && nodes.getLength() != 1) {
+            return IntStream.range(0, nodes.getLength()).mapToObj(nodes::item);
         }
-        String text = Objects.toString(value, "");
+        return value.getClass().isArray() && !(value instanceof byte[] || value instanceof char[])
+                ? IntStream.range(0, Array.getLength(value)).mapToObj(at -> Array.get(value, at))
+                : null;
+    }
+
+    static List<String> of(String text, @Nullable String separator) {
         boolean single = separator == null || separator.isEmpty();
         return checked(single ? List.of(text) : List.of(text.split(Pattern.quote(separator), -1)));
     }

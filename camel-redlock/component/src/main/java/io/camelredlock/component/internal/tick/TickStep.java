@@ -88,11 +88,13 @@ public final class TickStep implements EndpointStep {
     }
 
     @Override
-    public void start(CamelContext context, String resource) {
-        name = resource;
+    public void start(CamelContext context, @Nullable String resource) {
         QuartzThreads.addTo(context);
-        locks.engine().counters().jobs().prepare(resource);
-        jobs.add(this, context);
+        if (resource != null) {
+            name = resource;
+            locks.engine().counters().jobs().prepare(resource);
+            jobs.add(this, context);
+        }
     }
 
     /** The engine may close before the exchanges of a forced stop have ended, so their reports cannot wait for that. */

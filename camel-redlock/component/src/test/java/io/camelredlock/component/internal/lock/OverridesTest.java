@@ -66,7 +66,7 @@ final class OverridesTest {
         try (DefaultCamelContext context = new DefaultCamelContext()) {
             RedlockEndpoint endpoint = context.getEndpoint("redlock:orders?separator=;", RedlockEndpoint.class);
             Processor step = exchange ->
-                    call.set(OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint));
+                    call.set(OverrideHeaders.takeFrom(exchange.getMessage()).applyTo(endpoint, exchange));
             context.getRegistry().bind("step", step);
             addRoute(dsl, context);
             context.start();

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.apache.camel.Expression;
+import org.apache.camel.support.LanguageSupport;
+
+/**
+ * The option {@code lockName}. It gives the names that {@code toD} gives for the same expression, so that routes of both
+ * forms exclude each other. But nobody parses the result, so an id may contain anything. Thread-safe.
+ */
+public final class LockName {
+
+    /** Camel accepts the name of an option in any case, and with a dash. */
+    private static final Pattern OPTION =
+            Pattern.compile("[?&]((?i:lock-?name))=(?:RAW\\((.*?)\\)|RAW\\{(.*?)}|([^&]*))(?=&|$)");
+
+    /** The option as a URI spells it. */
+    public record Written(String key, String text) {}
+
+    private final String text;
+    private final String prefix;
+    private final Expression expression;
+    private final boolean trimsEnd;
+
+    LockName(String text, Endpoint endpoint) {
+        if (text.isBlank()) {
+            throw new IllegalArgumentException(
+                    "lockName must not be blank: set it to an expression such as order-${header.id}");
+        }
+        this.text = text;
+        // Simple would load a file for a text that begins with "resource:".
+        prefix = text.startsWith("$") ? "" : ":";
+        expression = endpoint.getCamelContext().resolveLanguage("simple").createExpression(prefix + text);
+        expression.init(endpoint.getCamelContext());
+        // toD trims its URI, which ends with the name unless there are options.
+        trimsEnd = !OPTION.matcher(endpoint.getEndpointUri()).replaceFirst("").matches(".*[?&].*");
+    }
+
+    /** Reads the option without decoding it. Refuses a URI that a dynamic step has evaluated and then normalized. */
+    public static Optional<Written> in(String rawUri) {
+        Matcher option = OPTION.matcher(rawUri);
+        int query = rawUri.indexOf('?');
+        if (query < 0 || !option.find(query)) {
+            return Optional.empty();
+        }
+        String text = option.group(option.group(2) != null ? 2 : option.group(3) != null ? 3 : 4);
+        boolean isNormalized = rawUri.startsWith("://", rawUri.indexOf(':'));
+        if ((isNormalized || text.contains("%7B")) && !LanguageSupport.hasSimpleFunction(text)) {
+            throw evaluatedTwice();
+        }
+        return Optional.of(new Written(option.group(1), text));
+    }
+
+    /** Takes the options of a {@code toD}, from the question mark on. */
+    public static void refuseIn(String options) {
+        if (OPTION.matcher(options).find()) {
+            throw evaluatedTwice();
+        }
+    }
+
+    private static IllegalArgumentException evaluatedTwice() {
+        return new IllegalArgumentException(
+                "lockName cannot be used inside toD or another step that computes or encodes its URI,"
+                        + " because the id would be evaluated twice: use a plain to(\"redlock:orders?lockName=order-${header.id}\")");
+    }
+
+    String of(Exchange exchange) {
+        Object value = NameText.evaluate(expression, text, exchange);
+        String name = value == null ? prefix : NameText.converted(value, exchange);
+        int end = name.length();
+        while (trimsEnd && end > prefix.length() && name.charAt(end - 1) <= ' ') {
+            end--;
+        }
+        return name.substring(prefix.length(), end);
+    }
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.apache.camel.Exchange;
+import org.apache.camel.Expression;
+import org.apache.camel.Message;
+import org.apache.camel.StreamCache;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+
+/** Turns an object into the text of a lock's name, and leaves the message readable. */
+final class NameText {
+
+    private NameText() {}
+
+    /** Simple reads a body that it puts into a longer text. Without stream caching, nothing would be left of a stream. */
+    static @Nullable Object evaluate(Expression expression, @Nullable String source, Exchange exchange) {
+        boolean readsBody = source != null && (source.contains("body}") || source.contains("odyAs("));
+        if (!readsBody || !isStream(exchange.getMessage().getBody())) {
+            return expression.evaluate(exchange, Object.class);
+        }
+        Object spare = spareOf(exchange.getMessage().getBody(), exchange);
+        Object kept = exchange.getMessage().getBody();
+        exchange.getMessage().setBody(spare);
+        try {
+            return expression.evaluate(exchange, Object.class);
+        } finally {
+            exchange.getMessage().setBody(kept);
+        }
+    }
+
+    /** A value with a text of its own keeps it. Camel would turn a file or a URL into its content. */
+    static String of(@Nullable Object value, Exchange exchange) {
+        if (value == null || value instanceof String) {
+            return String.valueOf(value);
+        }
+        boolean hasContent = isStream(value)
+                || value instanceof StreamCache
+                || value instanceof ByteBuffer
+                || value instanceof Node
+                || value instanceof NodeList;
+        String own = value.toString();
+        return hasContent || isDefaultText(own, value) ? converted(value, exchange) : own;
+    }
+
+    /** Converts as {@code toD} does, and refuses a value whose text would differ from exchange to exchange. */
+    static String converted(Object value, Exchange exchange) {
+        Object read = value instanceof ByteBuffer buffer
+                ? buffer.duplicate()
+                : isStream(value) ? spareOf(value, exchange) : value;
+        rewind(read);
+        String text = convert(read, String.class, exchange);
+        rewind(read);
+        if (text == null || isDefaultText(text, read)) {
+            throw new IllegalArgumentException(
+                    "a " + value.getClass().getTypeName()
+                            + " cannot name a lock, because it has no text of its own: use its id, or give it a toString() or a type converter");
+        }
+        return text;
+    }
+
+    private static boolean isDefaultText(String text, Object value) {
+        return text.indexOf('@') > 0
+                && text.equals(value.getClass().getName() + "@" + Integer.toHexString(value.hashCode()));
+    }
+
+    private static void rewind(Object value) {
+        if (value instanceof StreamCache cache) {
+            cache.reset();
+        }
+    }
+
+    private static boolean isStream(@Nullable Object value) {
+        return (value instanceof InputStream || value instanceof Reader) && !(value instanceof StreamCache);
+    }
+
+    /** Reads the stream, puts one copy in its place in the message, and returns another. */
+    private static Object spareOf(Object stream, Exchange exchange) {
+        if (stream instanceof Reader) {
+            String text = convert(stream, String.class, exchange);
+            replace(exchange.getMessage(), stream, new StringReader(text));
+            return new StringReader(text);
+        }
+        byte[] bytes = convert(stream, byte[].class, exchange);
+        replace(exchange.getMessage(), stream, new ByteArrayInputStream(bytes));
+        return new ByteArrayInputStream(bytes);
+    }
+
+    private static void replace(Message message, Object stream, Object copy) {
+        if (stream.equals(message.getBody())) {
+            message.setBody(copy);
+        }
+        for (String header : List.copyOf(message.getHeaders().keySet())) {
+            if (stream.equals(message.getHeader(header))) {
+                message.setHeader(header, copy);
+            }
+        }
+    }
+
+    private static <T> T convert(Object value, Class<T> type, Exchange exchange) {
+        return exchange.getContext().getTypeConverter().convertTo(type, exchange, value);
+    }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.lock;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.fixture.OneLockContext;
+import java.util.List;
+import java.util.Map;
+import org.apache.camel.Exchange;
+import org.apache.camel.support.PluginHelper;
+import org.apache.camel.support.ResourceHelper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The endpoint's option {@code lockName}. */
+@Tag("camel-contract")
+final class LockNameIT extends OneLockContext {
+
+    private static final String STEP = "redlock:orders?lockName=order-${header.id}";
+
+    @Test
+    void anIdIsOnlyText() throws Exception {
+        locks.context.getPropertiesComponent().addInitialProperty("colour", "green");
+        startRoutes(r -> r.from("direct:to").to(STEP));
+
+        for (String id : List.of("{{colour}}", "{{open", "${exchangeId}", "$simple{exchangeId}")) {
+            assertThat(nameOf("direct:to", id)).isEqualTo("order-" + id);
+        }
+        assertThat(locks.send("direct:to", Map.of("id", "{{" + "y".repeat(8_000)))
+                        .getException())
+                .hasMessageContaining("8008 bytes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "${header.id}",
+                "a+b c/${header.id}",
+                "%41-100%-${header.id}",
+                "#${header.id}",
+                "ü=${header.id}|${header.none}.",
+                "{{kind}}:${header.id}",
+                "resource:${header.id}",
+                "fixed"
+            })
+    void theNamesAreThoseOfToD(String expression) throws Exception {
+        locks.context.getPropertiesComponent().addInitialProperty("kind", "order");
+        startRoutes(r -> {
+            r.from("direct:to").to("redlock:any?lockName=" + expression);
+            r.from("direct:raw").to("redlock:any?lockName=RAW(" + expression + ")");
+            r.from("direct:toD").toD("redlock:" + expression);
+            r.from("direct:toSplit").to("redlock:any?separator=|&lockName=" + expression);
+            r.from("direct:toDSplit").toD("redlock:" + expression + "?separator=|");
+        });
+
+        for (Object id : List.of(7, " padded  ", "7".getBytes(UTF_8), List.of(7, 8), "7|8")) {
+            assertThat(nameOf("direct:toD", id))
+                    .isEqualTo(nameOf("direct:to", id))
+                    .isEqualTo(nameOf("direct:raw", id));
+            assertThat(nameOf("direct:toSplit", id)).isEqualTo(nameOf("direct:toDSplit", id));
+        }
+    }
+
+    @Test
+    void itBeatsAndRemovesTheOverrideHeader() throws Exception {
+        startRoutes(r -> r.from("direct:to").to(STEP));
+
+        Exchange done = locks.send("direct:to", Map.of("id", 7, RedlockConstants.OVERRIDE_RESOURCE, "other"));
+
+        assertThat(done.getMessage().getHeaders())
+                .containsEntry(RedlockConstants.RESOURCE, "order-7")
+                .doesNotContainKey(RedlockConstants.OVERRIDE_RESOURCE);
+    }
+
+    @Test
+    void aStepThatComputesItsUriIsRefused() throws Exception {
+        startRoutes(r -> {
+            r.from("direct:toD").toD(STEP);
+            r.from("direct:plain").toD().allowOptimisedComponents(false).uri(STEP);
+            r.from("direct:slip").routingSlip(r.simple(STEP));
+        });
+
+        for (String route : List.of("direct:toD", "direct:plain", "direct:slip")) {
+            for (String id : List.of("7", "${exchangeId}")) {
+                assertThat(locks.send(route, Map.of("id", id)).getException())
+                        .as(route)
+                        .hasStackTraceContaining("evaluated twice");
+            }
+        }
+    }
+
+    @Test
+    void yamlMayGiveItAsAParameter() throws Exception {
+        String yaml =
+                "- from: {uri: 'direct:to', steps: [{to: {uri: 'redlock:orders', parameters: {lockName: 'a+${header.id}'}}}]}";
+        PluginHelper.getRoutesLoader(locks.context).loadRoutes(ResourceHelper.fromString("route.yaml", yaml));
+        startRoutes(r -> {});
+
+        assertThat(nameOf("direct:to", 7)).isEqualTo("a+7");
+    }
+
+    @Test
+    void eachNameIsAJobOfItsOwn() throws Exception {
+        startRoutes(r -> r.from("direct:to")
+                .to("redlock:label?lockName=report-${header.id}&operation=oncePerTick&period=36500d")
+                .process(locks.journal.step("runs")));
+
+        List.of(1, 2, 1).forEach(id -> nameOf("direct:to", id));
+
+        assertThat(locks.journal.count("runs")).isEqualTo(2);
+        assertThat(new RedlockAdmin(locks.context, null, "a test").overview().toString())
+                .doesNotContain("label");
+    }
+
+    @Test
+    void usesThatCannotWorkAreRefusedAtTheStart() throws Exception {
+        startRoutes(r -> {});
+
+        assertThatThrownBy(locks.context.getEndpoint("redlock:a?lockName=")::createProducer)
+                .hasMessageContaining("lockName must not be blank");
+        assertThatThrownBy(locks.context.getEndpoint(STEP + "&operation=oncePerTick&catchUp=1h")::createProducer)
+                .hasMessageContaining("catchUp");
+        assertThatThrownBy(() -> locks.context.getEndpoint(STEP).createConsumer(exchange -> {}))
+                .hasMessageContaining("lockName");
+    }
+
+    @Test
+    void otherOptionsAreStillDecoded() {
+        RedlockEndpoint endpoint =
+                locks.context.getEndpoint("redlock:a?separator=%3B&handoverHeader=RAW(a+b)", RedlockEndpoint.class);
+
+        assertThat(endpoint.getSeparator()).isEqualTo(";");
+        assertThat(endpoint.getHandoverHeader()).isEqualTo("a+b");
+    }
+
+    private Object nameOf(String route, Object id) {
+        Exchange done = locks.send(route, Map.of("id", id));
+        assertThat(done.getException()).isNull();
+        return done.getMessage().getHeader(RedlockConstants.RESOURCE);
+    }
+}
