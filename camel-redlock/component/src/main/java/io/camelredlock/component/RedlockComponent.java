@@ -62,7 +62,9 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     @Override
     public Endpoint createEndpoint(String uri, @Nullable Map<String, Object> properties) throws Exception {
         Optional<LockName.Written> lockName = LockName.in(uri);
-        String normalized = UnsafeUriCharactersEncoder.encode(URISupport.normalizeUri(uri));
+        // A dynamic step passes its URI normalized, and a second pass would decode its escapes once more.
+        boolean isNormalized = lockName.isEmpty() && uri.startsWith("://", uri.indexOf(':')) && uri.contains("%");
+        String normalized = UnsafeUriCharactersEncoder.encode(isNormalized ? uri : URISupport.normalizeUri(uri));
         Map<String, Object> decoded = new LinkedHashMap<>(URISupport.parseParameters(new URI(normalized)));
         if (properties != null) {
             decoded.putAll(properties);

@@ -140,6 +140,16 @@ final class LockNameIT extends OneLockContext {
         assertThat(endpoint.getHandoverHeader()).isEqualTo("a+b");
     }
 
+    @Test
+    void aComputedUriIsDecodedLikeAWrittenOne() throws Exception {
+        startRoutes(r -> {
+            r.from("direct:to").to("redlock:why%253F");
+            r.from("direct:slip").routingSlip(r.constant("redlock:why%253F"));
+        });
+
+        assertThat(nameOf("direct:slip", 0)).isEqualTo(nameOf("direct:to", 0)).isEqualTo("why?");
+    }
+
     private Object nameOf(String route, Object id) {
         Exchange done = locks.send(route, Map.of("id", id));
         assertThat(done.getException()).isNull();
