@@ -34,17 +34,27 @@ public final class DataMarker {
         return of(runId, replication.replicationId(), replication.wasNotPromoted(), stored);
     }
 
-    /** The same for a server that may hide its ids. Without a run id, a new replication id is the only sign of a restart. */
+    /**
+     * The same for a server that may hide its ids. Without a run id, a new replication id is the only sign of a restart. Another member
+     * may see an id that is hidden from this one, so the id in the marker stands. Otherwise the two would replace each other's marker for ever.
+     */
     public static Incarnation ofHiding(String runId, NodeInfo replication, String stored) {
         String shown = replication.replicationId();
-        return of(
-                runId, shown.isEmpty() ? HIDDEN : shown, replication.wasNotPromoted() && !runId.equals(HIDDEN), stored);
+        boolean hidesRunId = runId.equals(HIDDEN);
+        boolean mayContinue = shown.isEmpty() || (replication.wasNotPromoted() && !hidesRunId);
+        String replicationId = shown.isEmpty() ? HIDDEN : shown;
+        Incarnation marked = of(hidesRunId ? field(stored, 1) : runId, replicationId, mayContinue, stored);
+        return marked.isMarked() ? marked : new Incarnation(stored, runId, replicationId);
     }
 
     private static Incarnation of(String runId, String replicationId, boolean mayContinue, String stored) {
-        String[] fields = stored.split(":", -1);
-        Incarnation continued = new Incarnation(stored, runId, fields.length > 2 ? fields[2] : "");
+        Incarnation continued = new Incarnation(stored, runId, field(stored, 2));
         return continued.isMarked() && mayContinue ? continued : new Incarnation(stored, runId, replicationId);
+    }
+
+    private static String field(String marker, int index) {
+        String[] fields = marker.split(":", -1);
+        return index < fields.length ? fields[index] : "";
     }
 
     /** A new marker, to which the node adds its time. */

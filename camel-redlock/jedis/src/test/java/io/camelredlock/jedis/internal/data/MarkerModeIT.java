@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.data;
 
+import io.camelredlock.jedis.JedisOptionsBuilder;
+import io.camelredlock.core.RedlockOptionsBuilder;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
@@ -57,7 +60,35 @@ final class MarkerModeIT {
                 .add(
                         "the stated limit: old snapshot without ids",
                         () -> secondHolder(servers(1), NO_IDS, MarkerModeIT::rewind, false))
-                .tests();
+                .add("a member without INFO joins", () -> besideMemberWithoutInfo(1, false))
+ .add("a member without INFO joins three", () -> besideMemberWithoutInfo(3, false))
+ .add("a member without INFO came first", () -> besideMemberWithoutInfo(1, true))
+ .tests();
+    }
+
+    private void besideMemberWithoutInfo(int count, boolean comesFirst) {
+        try (RedisNodes nodes = servers(count).start()) {
+            nodes.forEach(node -> node.command("ACL", "SETUSER", "blind", "on", ">password", "~*", "&*", "+@all", "-info"));
+            JedisOptionsBuilder blind = Engines.at(nodes.addresses()).username("blind").password("password");
+            if (comesFirst) {
+                Engines.connected(engines.connect(blind, marker()));
+            }
+            Redlock seeing = connect(nodes.addresses());
+            Lease held = Engines.hold(seeing, "job");
+            List<Optional<String>> before = markers(nodes);
+
+            Redlock joining = Engines.connected(engines.connect(blind, marker()));
+            Engines.hold(joining, "other");
+
+            Engines.await().during(Duration.ofSeconds(2)).until(() -> markers(nodes).equals(before));
+            assertThat(joining.tryAcquire("job")).isEmpty();
+            assertThat(held.isValid()).isTrue();
+            assertThat(seeing.tryAcquire("free")).isPresent();
+        }
+    }
+
+    private static List<Optional<String>> markers(RedisNodes nodes) {
+        return nodes.all().stream().map(node -> node.get("redlock-node:marker")).toList();
     }
 
     private static RedisNodes.Builder servers(int count) {
@@ -112,7 +143,10 @@ final class MarkerModeIT {
 
     private Redlock connect(String addresses) {
         return engines.connected(
-                addresses,
-                Engines.ttl(Duration.ofSeconds(5)).maxTtl(Duration.ofSeconds(5)).takeover(Takeover.MARKER));
+                addresses, marker());
+    }
+
+    private static RedlockOptionsBuilder marker() {
+        return Engines.ttl(Duration.ofSeconds(5)).maxTtl(Duration.ofSeconds(5)).takeover(Takeover.MARKER);
     }
 }
