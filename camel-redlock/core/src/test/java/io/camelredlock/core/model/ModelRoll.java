@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** The roll of a {@link ModelServer}, as {@code roll.lua} keeps it. */
 final class ModelRoll {
 
-    private record Line(String marker, String entry, long number) {}
+    private record Line(String marker, String entry, long number, long date) {}
 
     private final Map<String, Line> lines = new TreeMap<>();
     private long top;
@@ -29,7 +29,7 @@ final class ModelRoll {
         top = 0;
     }
 
-    Answer run(Command call, String marker, long highestTop) {
+    Answer run(Command call, String marker, long now, long longest) {
         List<String> words = call.tokens().stream().map(Token::value).toList();
         List<Long> numbers = call.fences();
         if (!words.get(0).equals(marker)) {
@@ -50,11 +50,13 @@ final class ModelRoll {
         }
         lines.remove(name);
         if (!words.get(2).isEmpty()) {
-            lines.put(name, new Line(marker, String.join(" ", words.subList(0, 3)), numbers.get(0)));
-        }
-        top = Math.min(Math.max(top, numbers.get(1)), highestTop);
+            lines.put(name, new Line(marker, String.join(" ", words.subList(0, 3)), numbers.get(0), now));
+}
+ lines.replaceAll((any, line) -> new Line(line.marker(), line.entry(), line.number(), Math.min(line.date(), now)));
+        top = Math.min(Math.max(top, numbers.get(1)), now + longest);
         List<Answer.Member> entries = new ArrayList<>(List.of(new Answer.Member("top", top)));
         lines.values().forEach(line -> entries.add(new Answer.Member(line.entry(), line.number())));
-        return Answer.standing(entries);
+        lines.forEach((dated, line) -> entries.add(new Answer.Member(dated, line.date())));
+return Answer.standing(entries);
     }
 }

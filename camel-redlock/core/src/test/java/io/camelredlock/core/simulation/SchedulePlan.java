@@ -19,7 +19,12 @@ public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Se
     /** The plan with the faults that the mode tolerates. {@code extras} lists names; if it is empty, the seed draws them. */
     static SchedulePlan of(long seed, Takeover takeover, String extras) {
         Set<Extra> chosen = extras.isEmpty() ? Extra.draw(seed) : Extra.parse(extras);
-        if (takeover != Takeover.GUARDED) {
+        if (takeover.hasRollCall() && chosen.contains(Extra.HEALTHY_MAJORITY)) {
+ chosen.retainAll(Set.of(Extra.HEALTHY_MAJORITY));
+ fitToOneNode(chosen, new SplittableRandom(17 * seed));
+ return new SchedulePlan(seed, takeover, true, chosen);
+ }
+ if (takeover != Takeover.GUARDED) {
             chosen.remove(Extra.HEALTHY_MAJORITY);
         } else if (chosen.contains(Extra.HEALTHY_MAJORITY)) {
             chosen.retainAll(Extra.SPARE_THE_MAJORITY);
@@ -46,7 +51,12 @@ public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Se
     }
 
     boolean hasRollCall() {
-        return takeover == Takeover.ROLL_CALL;
+        return takeover.hasRollCall();
+    }
+
+    /** The only node of a roll call is its majority. If that is healthy, only processes fail. */
+    public boolean hasOnlyCrashes() {
+        return hasRollCall() && extras.contains(Extra.HEALTHY_MAJORITY);
     }
 
     boolean keepsTerms() {

@@ -68,7 +68,8 @@ final class Simulation {
     private final ExtraFaults extraFaults;
     private final ClockSteps steps;
     private final DoubleFaults doubleFaults;
-    private final SchedulePlan plan;
+    private final Blackouts blackouts;
+private final SchedulePlan plan;
     private final SimulatedClient.World world;
     private final boolean clocksStep;
     private final long wallOffMillis;
@@ -108,7 +109,8 @@ final class Simulation {
         faults = new Faults(new Faults.Scope(takeover, nodesForget, clocksStep), world, steps);
         doubleFaults = new DoubleFaults(world, clients, faults, clocksStep ? steps : null, options.longestHold());
         extraFaults = new ExtraFaults(world, extraRandom, clients, ttl);
-        wallOffMillis = drawWallOffMillis();
+        blackouts = new Blackouts(world, clients, options, plan);
+wallOffMillis = drawWallOffMillis();
     }
 
     private long drawWallOffMillis() {
@@ -155,17 +157,17 @@ final class Simulation {
         }
         if (topology != null) {
             failovers = new Failovers(world, topology, clients, options.longestHold());
-            failovers.begin(plan.takeover());
-        }
-        if (plan.keepsTerms()) {
-            beginConfirmed(Objects.requireNonNull(failovers).groups().get(0));
-        }
+            beginFailovers(failovers);
+}
         int count = plan.takeover() == Takeover.CONFIRMED ? 2 * (random.nextInt(6) / 5) : 2 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             join(client -> new LockUser(client, locks()));
         }
         joinOthers();
-        faults.begin(clients, options, this::crash);
+        blackouts.begin(this::join);
+if (!plan.hasOnlyCrashes()) {
+faults.begin(clients, options, this::crash);
+}
         if (plan.risks(Extra.DOUBLE_FAULTS)) {
             doubleFaults.begin();
         }
@@ -174,6 +176,16 @@ final class Simulation {
         servers.forEach(server -> figures.add(Figure.HEALS, server.heals()));
         figures.add(Figure.WAITS, servers.get(0).waits());
         return new Result(figures, referee.violations());
+    }
+
+    private void beginFailovers(Failovers replicated) {
+        if (plan.hasOnlyCrashes()) {
+            return;
+        }
+        replicated.begin(plan.takeover());
+        if (plan.keepsTerms()) {
+            beginConfirmed(replicated.groups().get(0));
+        }
     }
 
     /** Adds a candidate of another mode to some schedules. */
@@ -260,6 +272,7 @@ final class Simulation {
         recovering = true;
         faults.end();
         doubleFaults.end();
+blackouts.end();
         extraFaults.end();
         if (failovers != null) {
             failovers.end();
@@ -297,7 +310,8 @@ final class Simulation {
                 builder.takeover(mode(working)).memberId("m" + ++joined).build();
         SimulatedClient client = new SimulatedClient(world, own, wallOff, working);
         clients.add(client);
-        connect(client, own);
+        blackouts.started(client);
+connect(client, own);
         client.work().begin();
     }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation;
 
+import io.camelredlock.core.TakeoverCause;
+import io.camelredlock.core.Redlock;
+import java.time.Duration;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * clean and reachable, nothing excuses a wait, however the contenders divide the nodes.
  */
 final class WaitReferee implements Metrics {
+
+    /** The margin of S-P7, and a little for messages and drift. */
+    private static final Duration DATE_MARGIN = Duration.ofMillis(2_050);
 
     private final SimulatedClient.World world;
     private final RedlockOptions options;
@@ -46,13 +52,28 @@ final class WaitReferee implements Metrics {
         // still rely on.
         boolean wasBlocked =
                 world.sparesMajority() && tookNanos > options.nodeTimeout().toNanos();
-        // A member that has not been admitted asks no node. Directed schedules limit that wait.
+        // A member that has not been admitted asks no node. See expectAdmission.
         if (cause instanceof TakeoverPendingException pending
                 && !pending.votes().isEmpty()
                 && !wasBlocked) {
             judge(String.valueOf(cause.getMessage()));
         }
         wanted.remove(resources);
+    }
+
+    /**
+     * Judges the start of a process in a roll call while Redis is well. It may need two calls to be listed. The dead may delay it only
+     * from their last sign of life, and then until its next check of the master.
+     */
+    void expectAdmission(Redlock starting, Duration silenceOfDead, Duration lag) {
+        Duration listing = options.maxTtl().dividedBy(2).plusMillis(50);
+        Duration nextCheck = Duration.ofMillis(Math.max(options.maxTtl().toMillis(), 4_000) / 2 + 500);
+        Duration left = options.longestHold().plus(lag).plus(DATE_MARGIN).minus(silenceOfDead);
+        Duration limit = left.isNegative() ? listing : listing.plus(left).plus(nextCheck);
+        Runnable look = () -> starting.takeoverDelay()
+                .filter(wait -> wait.cause() == TakeoverCause.ROLL_CALL)
+                .ifPresent(wait -> world.referee().report(options.memberId() + " is not admitted after " + limit + ": " + wait.message()));
+        starting.scheduler().schedule(look, limit.toNanos());
     }
 
     @Override

@@ -103,7 +103,7 @@ class RollCallTest {
     private List<String> lines() {
         return call("reader", "", 0).members().stream()
                 .map(Answer.Member::id)
-                .filter(entry -> !entry.equals("top"))
+                .filter(entry -> entry.contains(" "))
                 .toList();
     }
 

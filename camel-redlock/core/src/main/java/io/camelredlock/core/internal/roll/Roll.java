@@ -14,11 +14,12 @@ import java.util.stream.Stream;
  * The lines of all members, as one reply shows them (S-P1). Immutable.
  *
  * @param lines by their names
+ * @param dates by the same names, a time of the node's clock at which the line had been written; a node need not report them
  * @param topMillis a time of the node's clock above all fencing tokens that members have reported
  */
-record Roll(Map<String, Line> lines, long topMillis) {
+record Roll(Map<String, Line> lines, Map<String, Long> dates, long topMillis) {
 
-    static final Roll EMPTY = new Roll(Map.of(), 0);
+    static final Roll EMPTY = new Roll(Map.of(), Map.of(), 0);
     static final String WAITING = "waiting";
     static final String SIGNED = "signed";
     static final String ADMITTED = "admitted";
@@ -34,7 +35,8 @@ record Roll(Map<String, Line> lines, long topMillis) {
 
     static Roll of(List<Answer.Member> entries) {
         Map<String, Line> lines = new TreeMap<>();
-        long topMillis = 0;
+        Map<String, Long> dates = new TreeMap<>();
+long topMillis = 0;
         for (Answer.Member entry : entries) {
             List<String> words = List.of(entry.id().split(" ", -1));
             long score = entry.remainingMillis();
@@ -44,9 +46,11 @@ record Roll(Map<String, Line> lines, long topMillis) {
                         new Line(words.get(1), words.get(2), words.get(3), words.subList(4, words.size()), score));
             } else if (entry.id().equals("top")) {
                 topMillis = score;
-            }
+            } else {
+ dates.put(entry.id(), score);
+}
         }
-        return new Roll(lines, topMillis);
+        return new Roll(lines, dates, topMillis);
     }
 
     boolean shows(String kind) {

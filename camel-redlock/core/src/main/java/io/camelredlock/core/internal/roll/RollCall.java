@@ -105,7 +105,7 @@ final class RollCall {
     private Confirmation check = new Confirmation(0, Duration.ZERO, "");
     private long firstReplyNanos;
     private long nodeMillis;
-    private boolean mayHaveHolders;
+    private boolean mayLackLines;
 
     RollCall(RedlockOptions options, NodeHistories histories, PassedTime time, Supplier<String> names) {
         Duration ttl = options.mixedTtl() ? options.longestMaxTtl() : options.shortestMaxTtl();
@@ -236,9 +236,9 @@ final class RollCall {
         check = shown.mandate()
                 .confirmation()
                 .orElseGet(() -> new Confirmation(shown.clock().sentNanos(), Duration.ZERO, ""));
-        // A node that may have evicted the roll could hide an admitted line.
-        mayHaveHolders = read.shows(Roll.ADMITTED) || !histories.hasKeptKeys(0, time.of(shown), masterNanos());
-        silences.saw(read, time.notBehind());
+        // If Redis may have evicted the roll, assume that somebody still holds locks.
+ mayLackLines = !histories.hasKeptKeys(0, time.of(shown), masterNanos());
+        silences.saw(read, time.notBehind(), date -> histories.leastAgeNanos(0, date, shown));
         dropEndedLeases();
     }
 
@@ -271,7 +271,16 @@ final class RollCall {
 
     /** How much was left at this time of the wait after which no earlier lease and no other roll call can run (S-P6). */
     private long waitLeftNanos(long nanos) {
-        return Math.max(histories.newDataLeftNanos(0, nanos), mayHaveHolders ? firstReplyNanos + holdNanos - nanos : 0);
+        return Math.max(histories.newDataLeftNanos(0, nanos), strangersLeftNanos(nanos));
+    }
+
+    /**
+     * For how long after this time a member that has not read this one's line could still end a roll call without it. A silent member
+     * may only be paused and the fail-over may be yet to come, so no check of the master shortens this wait.
+     */
+    private long strangersLeftNanos(long nanos) {
+        OptionalLong lastCall = mayLackLines ? OptionalLong.of(firstReplyNanos) : silences.lastAdmittedNanos();
+        return lastCall.isEmpty() ? 0 : Validity.earlier(lastCall.getAsLong(), firstReplyNanos) + holdNanos - nanos;
     }
 
     /** The last call of a member that stops. A signature stays, because the others still need it. */
@@ -346,7 +355,7 @@ final class RollCall {
                     check.rollCallObstacle());
         }
         boolean mayBeListed = nowNanos - firstReplyNanos < holdNanos
-                && (roll.shows(Roll.ADMITTED) || (previous == null && roll.shows(Roll.SIGNED)));
+                && ((roll.shows(Roll.ADMITTED) && strangersLeftNanos(nowNanos) > 0) || (previous == null && roll.shows(Roll.SIGNED)));
         boolean isRunning = mayBeListed || (mayEnd() && check.rollCallObstacle().isEmpty());
         return new Outlook(
                 isRunning ? Outlook.Phase.RUNNING : Outlook.Phase.FALLEN_BACK,

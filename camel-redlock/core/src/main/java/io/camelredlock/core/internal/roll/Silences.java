@@ -1,19 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.roll;
 
+import io.camelredlock.core.internal.time.Validity;
+import java.util.function.LongUnaryOperator;
+import java.util.OptionalLong;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** For how long this member has seen each line unchanged, on its own clock (S-P1). Not thread-safe. */
+/** Since when each line has been unchanged, on this member's clock (S-P1, S-P7). Not thread-safe. */
 final class Silences {
 
     private Map<Roll.Line, Long> sinceNanos = Map.of();
 
-    void saw(Roll roll, long nowNanos) {
+    /**
+     * Only the first roll of an engine counts by its dates. A member that has read one has watched the lines itself, and need not trust
+     * the node's clock.
+     *
+     * @param ageNanos how much time has surely passed since a date
+     */
+    void saw(Roll roll, long nowNanos, LongUnaryOperator ageNanos) {
         Map<Roll.Line, Long> next = new LinkedHashMap<>();
-        roll.lines().values().forEach(line -> next.put(line, sinceNanos.getOrDefault(line, nowNanos)));
+        for (Roll.Line line : roll.lines().values()) {
+ Long date = sinceNanos.isEmpty() ? roll.dates().get(line.name()) : null;
+ next.put(line, date == null ? sinceNanos.getOrDefault(line, nowNanos) : nowNanos - ageNanos.applyAsLong(date));
+ }
         sinceNanos = next;
+    }
+
+    /** The latest sign of life of any admitted member; empty if the roll shows none. */
+    OptionalLong lastAdmittedNanos() {
+        return sinceNanos.entrySet().stream()
+                .filter(seen -> seen.getKey().kind().equals(Roll.ADMITTED))
+                .mapToLong(Map.Entry::getValue)
+                .reduce(Validity::later);
     }
 
     /** The lines that were already as they are now at this time. */

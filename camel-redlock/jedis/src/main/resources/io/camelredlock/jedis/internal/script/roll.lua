@@ -1,9 +1,11 @@
 -- Rewrites a member's line in the roll, and reads all lines (S-P1).
 --
--- KEYS    the roll, a sorted set: 'MARKER NAME TEXT' by the number of its call, and 'top' by a time above all fencing tokens
+-- KEYS    the roll, a sorted set: 'MARKER NAME TEXT' by the number of its call, 'top' by a time above all fencing tokens,
+--         and 'MARKER date NAME:NUMBER' by a time at which that call had been made. Release 0.5.0 keeps dates and ignores them.
 -- Each    the marker, the name, the text (empty to leave), and the names of lines to remove;
 --         then the number of the call, the floor of top, whether the line must exist, and the highest number of each line to remove
 -- Lines   OK score entry,score entry... | LOST absent, if the line has vanished | LOST other, if the call is outdated
+--         A date's entry is only the name of its line.
 
 --include head
 
@@ -18,16 +20,20 @@ return 'OK' .. head .. each(function()
   end
 
   local entries, top, kept, dropped, own = call('ZRANGE', roll, 0, -1, 'WITHSCORES'), ARGV[numbers + 2] + 0, {}, {}
+  local lines, dates, prefix = {}, {}, found .. ' date '
   for i = 1, #entries, 2 do
     local entry, score = entries[i], entries[i + 1] + 0
     local data, who = string.match(entry, '^([^ ]+) ([^ ]+) ')
     if entry == 'top' then
       top = math.max(top, score)
+    elseif who == 'date' then
+      dates[entry] = score
     elseif data ~= found or who == name or score <= (removable[who] or 0) then
       dropped[#dropped + 1] = entry
       own = data == found and who == name and score or own
     else
-      kept[#kept + 1] = string.format('%.0f ', score) .. entry
+      lines[who] = string.format('%.0f', score)
+      kept[#kept + 1] = lines[who] .. ' ' .. entry
     end
   end
   if not own and ARGV[numbers + 3] == '1' then
@@ -49,6 +55,21 @@ return 'OK' .. head .. each(function()
     local line = found .. ' ' .. name .. ' ' .. text
     call('ZADD', roll, ARGV[numbers + 1], line)
     kept[#kept + 1] = ARGV[numbers + 1] .. ' ' .. line
+    lines[name] = ARGV[numbers + 1]
+  end
+
+  -- The first reader dates a line of release 0.5.0. A date lies ahead if the clock was set back.
+  for who, number in pairs(lines) do
+    local entry = prefix .. who .. ':' .. number
+    local date = math.min(dates[entry] or now, now)
+    local score = string.format('%.0f', date)
+    if date ~= dates[entry] then
+      call('ZADD', roll, score, entry)
+    end
+    dates[entry], kept[#kept + 1] = nil, score .. ' ' .. who
+  end
+  for entry in pairs(dates) do
+    call('ZREM', roll, entry)
   end
   return 'OK 0 ' .. table.concat(kept, ',')
 end)

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
+import io.camelredlock.core.Outcome;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,19 +60,70 @@ final class RollScriptIT {
             math.max(top, score)           | top
             """)
     void aFaultInTheScriptMakesTheAnswersDiffer(String right, String wrong, RedisNodes nodes) {
+        assertDetected(right, wrong, script -> compare(nodes.get(0), script));
+    }
+
+    @Test
+    void eachLineKeepsTheDateOfItsLatestCall(RedisNodes nodes) {
+        checkDates(nodes.get(0), Scripts.of(Verb.ROLL));
+    }
+
+    @ParameterizedTest(name = "{0} -> {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            dates[entry] or now, now | now, now
+            dates[entry] or now, now | dates[entry] or 0, now
+            dates[entry] or now, now | dates[entry] or now
+            .. number                | .. 1
+            date ~= dates[entry]     | who == name
+            pairs(dates)             | pairs({})
+            """)
+    void aFaultInTheScriptGivesWrongDates(String right, String wrong, RedisNodes nodes) {
+        assertDetected(right, wrong, script -> checkDates(nodes.get(0), script));
+    }
+
+    private static void assertDetected(String right, String wrong, Consumer<Scripts.Script> check) {
         String source = Scripts.of(Verb.ROLL).source();
         assertThat(source).containsOnlyOnce(right);
-        assertThatThrownBy(() -> compare(nodes.get(0), new Scripts.Script(source.replace(right, wrong))))
+
+        assertThatThrownBy(() -> check.accept(new Scripts.Script(source.replace(right, wrong))))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageNotContaining("FAILED");
     }
 
-    private void compare(RedisNode redis, Scripts.Script script) {
-        ModelServer model = new ModelServer(new VirtualTime(), "model");
+    /** Release 0.5.0 writes, rewrites and removes lines without touching their dates (S-P7). */
+    private static void checkDates(RedisNode redis, Scripts.Script script) {
+        String marker = "data:run:stream:1";
+        String key = "redlock-node:roll";
+        try (PassiveSession session = onEmptyServer(redis, script)) {
+            redis.command("SET", "redlock-node:marker", marker);
+            Map.of("silent", "1", "undated", "1", "rewritten", "2", "ahead", "1")
+                    .forEach((name, number) -> redis.command("ZADD", key, number, marker + " " + name + " member admitted"));
+            Map.of("silent", "7", "rewritten", "7", "removed", "7", "ahead", "9e14")
+                    .forEach((name, date) -> redis.command("ZADD", key, date, marker + " date " + name + ":1"));
+            List<Token> words = Stream.of(marker, "own", "member waiting").map(Token::new).toList();
+
+            Answer answer = session.ask(List.of(new Command(Verb.ROLL, ROLL, words, 0, List.of(1L, 0L, 0L), "member")), false).get(0);
+
+            assertThat(answer.outcome()).isEqualTo(Outcome.OK);
+            long now = answer.evidence().clock().nodeMillis();
+            Map<String, Long> stored = redis.ask(jedis -> jedis.zrangeWithScores(key, 0, -1)).stream()
+                    .filter(entry -> entry.getElement().contains(" date "))
+                    .collect(Collectors.toMap(entry -> entry.getElement().split(" ", -1)[2], entry -> (long) entry.getScore()));
+            assertThat(stored).isEqualTo(Map.of("silent:1", 7L, "undated:1", now, "rewritten:2", now, "ahead:1", now, "own:1", now));
+            stored.forEach((call, date) -> assertThat(answer.members()).contains(new Answer.Member(call.split(":", -1)[0], date)));
+        }
+    }
+
+    private static PassiveSession onEmptyServer(RedisNode redis, Scripts.Script script) {
         NodeSettings settings = new NodeSettings(
                 Engines.at(redis.address()).build(), RedlockOptions.defaults(), Runnable::run, Conversation.TICKER);
         redis.flush();
-        try (PassiveSession session = new PassiveSession(settings, verb -> script)) {
+        return new PassiveSession(settings, verb -> script);
+    }
+
+    private void compare(RedisNode redis, Scripts.Script script) {
+        ModelServer model = new ModelServer(new VirtualTime(), "model");
+        try (PassiveSession session = onEmptyServer(redis, script)) {
             for (int data = 0; data < 10; data++) {
                 model.mark(model.check().incarnation(), "data" + data);
                 String marker = model.check().incarnation().marker();
@@ -104,6 +160,8 @@ final class RollScriptIT {
     }
 
     private static List<Object> gist(Answer answer) {
-        return List.of(answer.outcome(), answer.reason(), Set.copyOf(answer.members()));
+        // The two clocks differ, so only the presence of a date is compared.
+ Set<Object> entries = answer.members().stream().map(entry -> entry.id().matches("n\\d") ? entry.id() : entry).collect(Collectors.toSet());
+ return List.of(answer.outcome(), answer.reason(), entries);
     }
 }
