@@ -321,6 +321,27 @@ class RollCallTest {
         assertThat(rival.holds()).isTrue();
     }
 
+    /** A cost that the manual states. The lease without a key ends no sooner than the lines, so nobody can end the roll call. */
+    @Test
+    void longLeaseWithoutItsKeyEndsOtherLeasesAndCostsTheFullWait() {
+        on(Kind.ADDRESS);
+        Contender other = holding(admitted());
+        Contender late = admitted();
+        scene.group(0).demote();
+        late.link(0).check();
+        scene.pass(10);
+        CompletionStage<Optional<Lease>> job = late.engine().acquireAsync(late.engine().request("job").autoExtend(true));
+        scene.pass(10);
+        assertThat(job).isCompletedWithValueMatching(Optional::isPresent);
+        failOver(other, late);
+
+        assertWaits(other, 10_500);
+
+        assertThat(other.holds()).isFalse();
+        scene.pass(500);
+        assertAdmittedSoon(other);
+    }
+
     @Test
     void releaseThatTheReplicaMissedIsRepeated() {
         Contender member = holding(admitted());

@@ -1,6 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.upgrade;
 
+import io.camelredlock.jedis.JedisRedlock;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Redlock;
+import java.util.function.Consumer;
+import java.util.concurrent.Callable;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,13 +23,17 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** A member in {@code rollCall} outwaits a holder that cannot sign: one of release 0.4.0, or one whose JVM is killed with the master (S-P6). */
+/**
+ * A member in {@code rollCall} outwaits a holder that cannot sign: one of release 0.4.0, or one whose JVM is killed with the master (S-P6).
+ * It shares the roll with members of release 0.5.0, which date no lines (S-P7).
+ */
 @Tag("slow")
 @Tag("scenario")
 final class RollCallBesideReleaseIT {
 
     private static final String SETTINGS = "ttl=default clusterId=one-address addressLag=5000 nodes=";
     private static final String ROLL_CALL = "takeover=ROLL_CALL";
+private static final String NEVER_MOVES = ROLL_CALL + " ttl=default addressLag=0";
 
     @TestFactory
     List<DynamicTest> scenarios() {
@@ -33,7 +46,59 @@ final class RollCallBesideReleaseIT {
                             RedisNodes.builder().nodes(2).arguments("--repl-diskless-sync", "no"),
                             deployment -> outwait(deployment, mode)));
         }
-        return scenarios.tests();
+        return scenarios
+ .add("0.5.0 signs beside today's member", besideUndated(RollCallBesideReleaseIT::shareRollCall))
+ .add("runs after a kill of 0.5.0", besideUndated(deployment -> runAfterKill(deployment, deployment.released(NEVER_MOVES))))
+ .add("runs after a kill, and a roll-back to 0.5.0", besideUndated(deployment -> runAfterKill(deployment, deployment.current(NEVER_MOVES))))
+ .tests();
+    }
+
+    private static Scenarios.Scenario besideUndated(Consumer<Deployment> steps) {
+        return Deployment.safe(EarlierRelease.V0_5_0, RedisNodes.builder().nodes(1), steps);
+    }
+
+    private static void shareRollCall(Deployment deployment) {
+        VersionedMember released = deployment.released(NEVER_MOVES);
+        VersionedMember current = deployment.current(NEVER_MOVES);
+        deployment.takeTurns(released, current, 4);
+        current.acquire();
+current.passLockTo(released);
+released.ask("release");
+current.acquire();
+        RedisNode redis = deployment.nodes().get(0);
+
+        String oldData = redis.get("redlock-node:marker").orElseThrow();
+redis.command("DEL", "redlock-node:marker");
+
+        eventually().untilAsserted(() -> assertThat(redis.<List<String>>ask(jedis -> jedis.zrange("redlock-node:roll", 0, -1)))
+ .filteredOn(line -> !line.startsWith(oldData) && line.contains(" admitted")).hasSize(2));
+ assertThat(current.ask("holds")).as("the full wait would have outlasted the lease").isEqualTo("true");
+        current.ask("release");
+        deployment.takeTurns(released, current, 4);
+    }
+
+    /** No run lives long enough to outwait the dead member's line by itself. */
+    private static void runAfterKill(Deployment deployment, VersionedMember killed) {
+        killed.acquire();
+        killed.ask("release");
+        killed.close();
+        JedisOptions nodes = JedisOptions.builder()
+                .nodes(deployment.nodes().addresses())
+                .addressLag(Duration.ZERO)
+                .username("worker")
+                .password("password")
+                .build();
+        Callable<Boolean> run = () -> {
+            try (Redlock batch = JedisRedlock.connect(nodes, RedlockOptions.builder().takeover(Takeover.ROLL_CALL).build())) {
+                return batch.tryAcquire("batch").isPresent();
+            }
+        };
+        assertThatThrownBy(run::call).isInstanceOf(RedlockException.class);
+
+        eventually().ignoreExceptionsInstanceOf(RedlockException.class).until(run);
+
+        eventually().until(run);
+        deployment.released(NEVER_MOVES).acquire();
     }
 
     private static void outwait(Deployment deployment, String mode) {
