@@ -87,6 +87,19 @@ final class Deployment implements AutoCloseable {
         }
     }
 
+    RedisNode master() {
+        return master;
+    }
+
+    /** Promotes the replica behind the address. The action runs before the address moves, so the new master misses its writes. */
+    void failOverAround(Runnable action) {
+        RedisNode next = nodes.get(1);
+        next.command("REPLICAOF", "NO", "ONE");
+        action.run();
+        movingAddress.moveTo(next);
+        master.command("REPLICAOF", next.host(), Integer.toString(next.port()));
+    }
+
     private void restart() {
         master.kill();
         if (topology == Topology.THREE_SHARDS) {

@@ -82,6 +82,7 @@ final class EventCosts {
         report.print();
         if (!isQuick) {
             FailOverGaps.main(arguments);
+            MemberEvents.main(arguments);
         }
     }
 
@@ -160,7 +161,7 @@ final class EventCosts {
         return Double.NaN;
     }
 
-    private static boolean isServed(Redlock engine, String name) {
+    static boolean isServed(Redlock engine, String name) {
         try {
             return engine.tryAcquire(name).map(Lease::release).isPresent();
         } catch (RedlockException refused) {

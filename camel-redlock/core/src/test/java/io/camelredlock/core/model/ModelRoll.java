@@ -51,12 +51,13 @@ final class ModelRoll {
         lines.remove(name);
         if (!words.get(2).isEmpty()) {
             lines.put(name, new Line(marker, String.join(" ", words.subList(0, 3)), numbers.get(0), now));
-}
- lines.replaceAll((any, line) -> new Line(line.marker(), line.entry(), line.number(), Math.min(line.date(), now)));
+        }
+        lines.replaceAll(
+                (any, line) -> new Line(line.marker(), line.entry(), line.number(), Math.min(line.date(), now)));
         top = Math.min(Math.max(top, numbers.get(1)), now + longest);
         List<Answer.Member> entries = new ArrayList<>(List.of(new Answer.Member("top", top)));
         lines.values().forEach(line -> entries.add(new Answer.Member(line.entry(), line.number())));
         lines.forEach((dated, line) -> entries.add(new Answer.Member(dated, line.date())));
-return Answer.standing(entries);
+        return Answer.standing(entries);
     }
 }

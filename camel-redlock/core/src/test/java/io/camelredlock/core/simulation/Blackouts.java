@@ -67,7 +67,8 @@ final class Blackouts {
             return false;
         });
         Duration lag = plan.topology() == ModelGroup.Kind.ADDRESS ? ModelGroup.ADDRESS_LAG : Duration.ZERO;
-        client.waits().expectAdmission(client.redlock(), Duration.ofNanos(world.time().nanos() - lastSignOfDeadNanos), lag);
+        client.waits()
+                .expectAdmission(client.redlock(), Duration.ofNanos(world.time().nanos() - lastSignOfDeadNanos), lag);
     }
 
     void end() {

@@ -20,11 +20,11 @@ public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Se
     static SchedulePlan of(long seed, Takeover takeover, String extras) {
         Set<Extra> chosen = extras.isEmpty() ? Extra.draw(seed) : Extra.parse(extras);
         if (takeover.hasRollCall() && chosen.contains(Extra.HEALTHY_MAJORITY)) {
- chosen.retainAll(Set.of(Extra.HEALTHY_MAJORITY));
- fitToOneNode(chosen, new SplittableRandom(17 * seed));
- return new SchedulePlan(seed, takeover, true, chosen);
- }
- if (takeover != Takeover.GUARDED) {
+            chosen.retainAll(Set.of(Extra.HEALTHY_MAJORITY));
+            fitToOneNode(chosen, new SplittableRandom(17 * seed));
+            return new SchedulePlan(seed, takeover, true, chosen);
+        }
+        if (takeover != Takeover.GUARDED) {
             chosen.remove(Extra.HEALTHY_MAJORITY);
         } else if (chosen.contains(Extra.HEALTHY_MAJORITY)) {
             chosen.retainAll(Extra.SPARE_THE_MAJORITY);

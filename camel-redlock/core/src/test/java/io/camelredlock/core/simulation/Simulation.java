@@ -69,7 +69,7 @@ final class Simulation {
     private final ClockSteps steps;
     private final DoubleFaults doubleFaults;
     private final Blackouts blackouts;
-private final SchedulePlan plan;
+    private final SchedulePlan plan;
     private final SimulatedClient.World world;
     private final boolean clocksStep;
     private final long wallOffMillis;
@@ -110,7 +110,7 @@ private final SchedulePlan plan;
         doubleFaults = new DoubleFaults(world, clients, faults, clocksStep ? steps : null, options.longestHold());
         extraFaults = new ExtraFaults(world, extraRandom, clients, ttl);
         blackouts = new Blackouts(world, clients, options, plan);
-wallOffMillis = drawWallOffMillis();
+        wallOffMillis = drawWallOffMillis();
     }
 
     private long drawWallOffMillis() {
@@ -158,16 +158,16 @@ wallOffMillis = drawWallOffMillis();
         if (topology != null) {
             failovers = new Failovers(world, topology, clients, options.longestHold());
             beginFailovers(failovers);
-}
+        }
         int count = plan.takeover() == Takeover.CONFIRMED ? 2 * (random.nextInt(6) / 5) : 2 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             join(client -> new LockUser(client, locks()));
         }
         joinOthers();
         blackouts.begin(this::join);
-if (!plan.hasOnlyCrashes()) {
-faults.begin(clients, options, this::crash);
-}
+        if (!plan.hasOnlyCrashes()) {
+            faults.begin(clients, options, this::crash);
+        }
         if (plan.risks(Extra.DOUBLE_FAULTS)) {
             doubleFaults.begin();
         }
@@ -272,7 +272,7 @@ faults.begin(clients, options, this::crash);
         recovering = true;
         faults.end();
         doubleFaults.end();
-blackouts.end();
+        blackouts.end();
         extraFaults.end();
         if (failovers != null) {
             failovers.end();
@@ -311,7 +311,7 @@ blackouts.end();
         SimulatedClient client = new SimulatedClient(world, own, wallOff, working);
         clients.add(client);
         blackouts.started(client);
-connect(client, own);
+        connect(client, own);
         client.work().begin();
     }
 

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation;
 
-import io.camelredlock.core.TakeoverCause;
-import io.camelredlock.core.Redlock;
-import java.time.Duration;
 import io.camelredlock.core.Metrics;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.simulation.Figures.Figure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -72,7 +72,8 @@ final class WaitReferee implements Metrics {
         Duration limit = left.isNegative() ? listing : listing.plus(left).plus(nextCheck);
         Runnable look = () -> starting.takeoverDelay()
                 .filter(wait -> wait.cause() == TakeoverCause.ROLL_CALL)
-                .ifPresent(wait -> world.referee().report(options.memberId() + " is not admitted after " + limit + ": " + wait.message()));
+                .ifPresent(wait -> world.referee()
+                        .report(options.memberId() + " is not admitted after " + limit + ": " + wait.message()));
         starting.scheduler().schedule(look, limit.toNanos());
     }
 

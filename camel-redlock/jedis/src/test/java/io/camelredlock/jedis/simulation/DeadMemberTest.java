@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.simulation;
 
-import io.camelredlock.jedis.internal.topology.ShippedRoutes;
-import io.camelredlock.core.simulation.Figures.Figure;
-import io.camelredlock.core.simulation.SchedulePlan;
-import io.camelredlock.core.simulation.Schedules;
 import static io.camelredlock.jedis.simulation.FailoverScene.MAX_TTL;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelGroup.Kind;
+import io.camelredlock.core.simulation.Figures.Figure;
 import io.camelredlock.core.simulation.MutedLog;
+import io.camelredlock.core.simulation.SchedulePlan;
+import io.camelredlock.core.simulation.Schedules;
+import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,8 @@ class DeadMemberTest {
         Schedules schedules = new Schedules(new ShippedRoutes()).run(1, 3_000, SchedulePlan::hasOnlyCrashes);
 
         assertThat(schedules.violations()).isEmpty();
-        assertThat(schedules.figures(Takeover.ROLL_CALL).of(Figure.PROCESS_CRASHED)).isPositive();
+        assertThat(schedules.figures(Takeover.ROLL_CALL).of(Figure.PROCESS_CRASHED))
+                .isPositive();
     }
 
     @Test

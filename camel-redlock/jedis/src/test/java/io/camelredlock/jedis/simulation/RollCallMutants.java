@@ -215,21 +215,57 @@ final class RollCallMutants {
             new Mutation(
                     "S-P6 admitted lines are ignored",
                     "RollCall",
-                    "silences.lastAdmittedNanos()", "OptionalLong.empty()",
+                    "silences.lastAdmittedNanos()",
+                    "OptionalLong.empty()",
                     "RollCallTest#newcomerOutwaitsASilentLineAndTheLag"),
-            new Mutation("S-P6 a check after the first call suffices", "RollCall", "+ holdNanos - nanos", "- nanos", "DeadMemberTest#proofThatNoFailOverHasHappenedAdmitsNobody"),
-new Mutation(
+            new Mutation(
+                    "S-P6 a check after the first call suffices",
+                    "RollCall",
+                    "+ holdNanos - nanos",
+                    "- nanos",
+                    "DeadMemberTest#proofThatNoFailOverHasHappenedAdmitsNobody"),
+            new Mutation(
                     "S-P6 an evicted roll counts as empty",
                     "RollCall",
                     "!histories.hasKeptKeys(0, time.of(shown), masterNanos())",
                     "false",
                     "RollCallTest#evictionsMayHideALineButDoNotKeepANewcomerOutForEver"),
-new Mutation("S-P7 each newcomer watches a line afresh", "Silences", "sinceNanos.isEmpty()", "false", "DeadMemberTest#randomCrashesCauseNoNeedlessWait"),
-new Mutation("S-P7 the oldest line counts", "Silences", "Validity::later", "Validity::earlier", "DeadMemberTest#oldLineDoesNotExcuseARecentOne"),
-new Mutation("S-P7 a date has no margin", "NodeHistory", "dateMillis - AGE_MARGIN_MILLIS", "dateMillis", "DeadMemberTest#smallStepBeforeTheStartEndsNoLineEarly"),
-new Mutation("S-P7 a date counts after a gap", "NodeHistory", "clock.hadGap(thenNanos)", "false", "DeadMemberTest#datesProveNothingAfterAGap"),
-new Mutation("S-P7 a date counts after a step", "NodeHistory", "return clock.hadGap(thenNanos) || clock.hadStep(thenNanos) ? 0 : ageNanos;", "return clock.hadGap(thenNanos) ? 0 : Math.max(0, shownNanos);", "DeadMemberTest#datesProveNothingAfterAStep"),
-new Mutation("S-P7 an old date needs no check", "RollCall", "strangersLeftNanos(nanos)", "strangersLeftNanos(time.notAhead())", "DeadMemberTest#dateThatIsOldByNowStillNeedsALaterCheck"));
+            new Mutation(
+                    "S-P7 each newcomer watches a line afresh",
+                    "Silences",
+                    "sinceNanos.isEmpty()",
+                    "false",
+                    "DeadMemberTest#randomCrashesCauseNoNeedlessWait"),
+            new Mutation(
+                    "S-P7 the oldest line counts",
+                    "Silences",
+                    "Validity::later",
+                    "Validity::earlier",
+                    "DeadMemberTest#oldLineDoesNotExcuseARecentOne"),
+            new Mutation(
+                    "S-P7 a date has no margin",
+                    "NodeHistory",
+                    "dateMillis - AGE_MARGIN_MILLIS",
+                    "dateMillis",
+                    "DeadMemberTest#smallStepBeforeTheStartEndsNoLineEarly"),
+            new Mutation(
+                    "S-P7 a date counts after a gap",
+                    "NodeHistory",
+                    "clock.hadGap(thenNanos)",
+                    "false",
+                    "DeadMemberTest#datesProveNothingAfterAGap"),
+            new Mutation(
+                    "S-P7 a date counts after a step",
+                    "NodeHistory",
+                    "return clock.hadGap(thenNanos) || clock.hadStep(thenNanos) ? 0 : ageNanos;",
+                    "return clock.hadGap(thenNanos) ? 0 : Math.max(0, shownNanos);",
+                    "DeadMemberTest#datesProveNothingAfterAStep"),
+            new Mutation(
+                    "S-P7 an old date needs no check",
+                    "RollCall",
+                    "strangersLeftNanos(nanos)",
+                    "strangersLeftNanos(time.notAhead())",
+                    "DeadMemberTest#dateThatIsOldByNowStillNeedsALaterCheck"));
 
     private RollCallMutants() {}
 }

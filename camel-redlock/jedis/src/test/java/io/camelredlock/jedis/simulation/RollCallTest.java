@@ -330,7 +330,8 @@ class RollCallTest {
         scene.group(0).demote();
         late.link(0).check();
         scene.pass(10);
-        CompletionStage<Optional<Lease>> job = late.engine().acquireAsync(late.engine().request("job").autoExtend(true));
+        CompletionStage<Optional<Lease>> job =
+                late.engine().acquireAsync(late.engine().request("job").autoExtend(true));
         scene.pass(10);
         assertThat(job).isCompletedWithValueMatching(Optional::isPresent);
         failOver(other, late);

@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.upgrade;
 
-import io.camelredlock.jedis.JedisRedlock;
-import io.camelredlock.jedis.JedisOptions;
-import io.camelredlock.core.Takeover;
-import io.camelredlock.core.RedlockException;
-import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Redlock;
-import java.util.function.Consumer;
-import java.util.concurrent.Callable;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.internal.topology.Scenarios;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -33,7 +33,7 @@ final class RollCallBesideReleaseIT {
 
     private static final String SETTINGS = "ttl=default clusterId=one-address addressLag=5000 nodes=";
     private static final String ROLL_CALL = "takeover=ROLL_CALL";
-private static final String NEVER_MOVES = ROLL_CALL + " ttl=default addressLag=0";
+    private static final String NEVER_MOVES = ROLL_CALL + " ttl=default addressLag=0";
 
     @TestFactory
     List<DynamicTest> scenarios() {
@@ -47,10 +47,14 @@ private static final String NEVER_MOVES = ROLL_CALL + " ttl=default addressLag=0
                             deployment -> outwait(deployment, mode)));
         }
         return scenarios
- .add("0.5.0 signs beside today's member", besideUndated(RollCallBesideReleaseIT::shareRollCall))
- .add("runs after a kill of 0.5.0", besideUndated(deployment -> runAfterKill(deployment, deployment.released(NEVER_MOVES))))
- .add("runs after a kill, and a roll-back to 0.5.0", besideUndated(deployment -> runAfterKill(deployment, deployment.current(NEVER_MOVES))))
- .tests();
+                .add("0.5.0 signs beside today's member", besideUndated(RollCallBesideReleaseIT::shareRollCall))
+                .add(
+                        "runs after a kill of 0.5.0",
+                        besideUndated(deployment -> runAfterKill(deployment, deployment.released(NEVER_MOVES))))
+                .add(
+                        "runs after a kill, and a roll-back to 0.5.0",
+                        besideUndated(deployment -> runAfterKill(deployment, deployment.current(NEVER_MOVES))))
+                .tests();
     }
 
     private static Scenarios.Scenario besideUndated(Consumer<Deployment> steps) {
@@ -62,17 +66,22 @@ private static final String NEVER_MOVES = ROLL_CALL + " ttl=default addressLag=0
         VersionedMember current = deployment.current(NEVER_MOVES);
         deployment.takeTurns(released, current, 4);
         current.acquire();
-current.passLockTo(released);
-released.ask("release");
-current.acquire();
+        current.passLockTo(released);
+        released.ask("release");
+        current.acquire();
         RedisNode redis = deployment.nodes().get(0);
 
         String oldData = redis.get("redlock-node:marker").orElseThrow();
-redis.command("DEL", "redlock-node:marker");
+        redis.command("DEL", "redlock-node:marker");
 
-        eventually().untilAsserted(() -> assertThat(redis.<List<String>>ask(jedis -> jedis.zrange("redlock-node:roll", 0, -1)))
- .filteredOn(line -> !line.startsWith(oldData) && line.contains(" admitted")).hasSize(2));
- assertThat(current.ask("holds")).as("the full wait would have outlasted the lease").isEqualTo("true");
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(redis.<List<String>>ask(jedis -> jedis.zrange("redlock-node:roll", 0, -1)))
+                                .filteredOn(line -> !line.startsWith(oldData) && line.contains(" admitted"))
+                                .hasSize(2));
+        assertThat(current.ask("holds"))
+                .as("the full wait would have outlasted the lease")
+                .isEqualTo("true");
         current.ask("release");
         deployment.takeTurns(released, current, 4);
     }
@@ -89,7 +98,8 @@ redis.command("DEL", "redlock-node:marker");
                 .password("password")
                 .build();
         Callable<Boolean> run = () -> {
-            try (Redlock batch = JedisRedlock.connect(nodes, RedlockOptions.builder().takeover(Takeover.ROLL_CALL).build())) {
+            try (Redlock batch = JedisRedlock.connect(
+                    nodes, RedlockOptions.builder().takeover(Takeover.ROLL_CALL).build())) {
                 return batch.tryAcquire("batch").isPresent();
             }
         };

@@ -36,7 +36,7 @@ record Roll(Map<String, Line> lines, Map<String, Long> dates, long topMillis) {
     static Roll of(List<Answer.Member> entries) {
         Map<String, Line> lines = new TreeMap<>();
         Map<String, Long> dates = new TreeMap<>();
-long topMillis = 0;
+        long topMillis = 0;
         for (Answer.Member entry : entries) {
             List<String> words = List.of(entry.id().split(" ", -1));
             long score = entry.remainingMillis();
@@ -47,8 +47,8 @@ long topMillis = 0;
             } else if (entry.id().equals("top")) {
                 topMillis = score;
             } else {
- dates.put(entry.id(), score);
-}
+                dates.put(entry.id(), score);
+            }
         }
         return new Roll(lines, dates, topMillis);
     }

@@ -237,7 +237,7 @@ final class RollCall {
                 .confirmation()
                 .orElseGet(() -> new Confirmation(shown.clock().sentNanos(), Duration.ZERO, ""));
         // If Redis may have evicted the roll, assume that somebody still holds locks.
- mayLackLines = !histories.hasKeptKeys(0, time.of(shown), masterNanos());
+        mayLackLines = !histories.hasKeptKeys(0, time.of(shown), masterNanos());
         silences.saw(read, time.notBehind(), date -> histories.leastAgeNanos(0, date, shown));
         dropEndedLeases();
     }
@@ -355,7 +355,8 @@ final class RollCall {
                     check.rollCallObstacle());
         }
         boolean mayBeListed = nowNanos - firstReplyNanos < holdNanos
-                && ((roll.shows(Roll.ADMITTED) && strangersLeftNanos(nowNanos) > 0) || (previous == null && roll.shows(Roll.SIGNED)));
+                && ((roll.shows(Roll.ADMITTED) && strangersLeftNanos(nowNanos) > 0)
+                        || (previous == null && roll.shows(Roll.SIGNED)));
         boolean isRunning = mayBeListed || (mayEnd() && check.rollCallObstacle().isEmpty());
         return new Outlook(
                 isRunning ? Outlook.Phase.RUNNING : Outlook.Phase.FALLEN_BACK,

@@ -2,11 +2,11 @@
 package io.camelredlock.core.internal.roll;
 
 import io.camelredlock.core.internal.time.Validity;
-import java.util.function.LongUnaryOperator;
-import java.util.OptionalLong;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongUnaryOperator;
 
 /** Since when each line has been unchanged, on this member's clock (S-P1, S-P7). Not thread-safe. */
 final class Silences {
@@ -22,9 +22,11 @@ final class Silences {
     void saw(Roll roll, long nowNanos, LongUnaryOperator ageNanos) {
         Map<Roll.Line, Long> next = new LinkedHashMap<>();
         for (Roll.Line line : roll.lines().values()) {
- Long date = sinceNanos.isEmpty() ? roll.dates().get(line.name()) : null;
- next.put(line, date == null ? sinceNanos.getOrDefault(line, nowNanos) : nowNanos - ageNanos.applyAsLong(date));
- }
+            Long date = sinceNanos.isEmpty() ? roll.dates().get(line.name()) : null;
+            next.put(
+                    line,
+                    date == null ? sinceNanos.getOrDefault(line, nowNanos) : nowNanos - ageNanos.applyAsLong(date));
+        }
         sinceNanos = next;
     }
 

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.data;
 
-import io.camelredlock.jedis.JedisOptionsBuilder;
-import io.camelredlock.core.RedlockOptionsBuilder;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.internal.topology.Scenarios;
 import io.camelredlock.testkit.RedisNode;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,15 +61,17 @@ final class MarkerModeIT {
                         "the stated limit: old snapshot without ids",
                         () -> secondHolder(servers(1), NO_IDS, MarkerModeIT::rewind, false))
                 .add("a member without INFO joins", () -> besideMemberWithoutInfo(1, false))
- .add("a member without INFO joins three", () -> besideMemberWithoutInfo(3, false))
- .add("a member without INFO came first", () -> besideMemberWithoutInfo(1, true))
- .tests();
+                .add("a member without INFO joins three", () -> besideMemberWithoutInfo(3, false))
+                .add("a member without INFO came first", () -> besideMemberWithoutInfo(1, true))
+                .tests();
     }
 
     private void besideMemberWithoutInfo(int count, boolean comesFirst) {
         try (RedisNodes nodes = servers(count).start()) {
-            nodes.forEach(node -> node.command("ACL", "SETUSER", "blind", "on", ">password", "~*", "&*", "+@all", "-info"));
-            JedisOptionsBuilder blind = Engines.at(nodes.addresses()).username("blind").password("password");
+            nodes.forEach(
+                    node -> node.command("ACL", "SETUSER", "blind", "on", ">password", "~*", "&*", "+@all", "-info"));
+            JedisOptionsBuilder blind =
+                    Engines.at(nodes.addresses()).username("blind").password("password");
             if (comesFirst) {
                 Engines.connected(engines.connect(blind, marker()));
             }
@@ -80,7 +82,9 @@ final class MarkerModeIT {
             Redlock joining = Engines.connected(engines.connect(blind, marker()));
             Engines.hold(joining, "other");
 
-            Engines.await().during(Duration.ofSeconds(2)).until(() -> markers(nodes).equals(before));
+            Engines.await()
+                    .during(Duration.ofSeconds(2))
+                    .until(() -> markers(nodes).equals(before));
             assertThat(joining.tryAcquire("job")).isEmpty();
             assertThat(held.isValid()).isTrue();
             assertThat(seeing.tryAcquire("free")).isPresent();
@@ -142,8 +146,7 @@ final class MarkerModeIT {
     }
 
     private Redlock connect(String addresses) {
-        return engines.connected(
-                addresses, marker());
+        return engines.connected(addresses, marker());
     }
 
     private static RedlockOptionsBuilder marker() {

@@ -2,6 +2,7 @@
 package io.camelredlock.jedis.internal.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.camelredlock.core.Incarnation;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,8 @@ final class DataMarkerTest {
     void onlyVisibleIdsMustMatch(String runId, String replicationId, String marker, boolean isAccepted) {
         String info = "master_replid:" + replicationId + "\r\nmaster_replid2:0\r\n";
 
-        Incarnation data = DataMarker.ofHiding(runId, NodeInfo.of(List.of(info.getBytes(StandardCharsets.UTF_8))), marker);
+        Incarnation data =
+                DataMarker.ofHiding(runId, NodeInfo.of(List.of(info.getBytes(StandardCharsets.UTF_8))), marker);
 
         assertThat(data.isKnown()).isTrue();
         assertThat(data.isMarked()).isEqualTo(isAccepted);

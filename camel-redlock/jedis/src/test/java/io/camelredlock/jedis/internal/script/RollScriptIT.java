@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Outcome;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Command;
+import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Token;
@@ -26,8 +22,12 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -97,20 +97,28 @@ final class RollScriptIT {
         try (PassiveSession session = onEmptyServer(redis, script)) {
             redis.command("SET", "redlock-node:marker", marker);
             Map.of("silent", "1", "undated", "1", "rewritten", "2", "ahead", "1")
-                    .forEach((name, number) -> redis.command("ZADD", key, number, marker + " " + name + " member admitted"));
+                    .forEach((name, number) ->
+                            redis.command("ZADD", key, number, marker + " " + name + " member admitted"));
             Map.of("silent", "7", "rewritten", "7", "removed", "7", "ahead", "9e14")
                     .forEach((name, date) -> redis.command("ZADD", key, date, marker + " date " + name + ":1"));
-            List<Token> words = Stream.of(marker, "own", "member waiting").map(Token::new).toList();
+            List<Token> words =
+                    Stream.of(marker, "own", "member waiting").map(Token::new).toList();
 
-            Answer answer = session.ask(List.of(new Command(Verb.ROLL, ROLL, words, 0, List.of(1L, 0L, 0L), "member")), false).get(0);
+            Answer answer = session.ask(
+                            List.of(new Command(Verb.ROLL, ROLL, words, 0, List.of(1L, 0L, 0L), "member")), false)
+                    .get(0);
 
             assertThat(answer.outcome()).isEqualTo(Outcome.OK);
             long now = answer.evidence().clock().nodeMillis();
             Map<String, Long> stored = redis.ask(jedis -> jedis.zrangeWithScores(key, 0, -1)).stream()
                     .filter(entry -> entry.getElement().contains(" date "))
-                    .collect(Collectors.toMap(entry -> entry.getElement().split(" ", -1)[2], entry -> (long) entry.getScore()));
-            assertThat(stored).isEqualTo(Map.of("silent:1", 7L, "undated:1", now, "rewritten:2", now, "ahead:1", now, "own:1", now));
-            stored.forEach((call, date) -> assertThat(answer.members()).contains(new Answer.Member(call.split(":", -1)[0], date)));
+                    .collect(Collectors.toMap(
+                            entry -> entry.getElement().split(" ", -1)[2], entry -> (long) entry.getScore()));
+            assertThat(stored)
+                    .isEqualTo(
+                            Map.of("silent:1", 7L, "undated:1", now, "rewritten:2", now, "ahead:1", now, "own:1", now));
+            stored.forEach((call, date) ->
+                    assertThat(answer.members()).contains(new Answer.Member(call.split(":", -1)[0], date)));
         }
     }
 
@@ -161,7 +169,9 @@ final class RollScriptIT {
 
     private static List<Object> gist(Answer answer) {
         // The two clocks differ, so only the presence of a date is compared.
- Set<Object> entries = answer.members().stream().map(entry -> entry.id().matches("n\\d") ? entry.id() : entry).collect(Collectors.toSet());
- return List.of(answer.outcome(), answer.reason(), entries);
+        Set<Object> entries = answer.members().stream()
+                .map(entry -> entry.id().matches("n\\d") ? entry.id() : entry)
+                .collect(Collectors.toSet());
+        return List.of(answer.outcome(), answer.reason(), entries);
     }
 }

@@ -3,6 +3,7 @@ package io.camelredlock.jedis.internal.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
