@@ -2,7 +2,6 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.steps.LossGuard;
-import io.camelredlock.component.internal.steps.WorkEndSteps;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ContextServicePlugin;
 
@@ -15,6 +14,5 @@ public final class LossGuardPlugin implements ContextServicePlugin {
     @Override
     public void load(CamelContext camelContext) {
         LossGuard.addTo(camelContext);
-        WorkEndSteps.addTo(camelContext);
     }
 }

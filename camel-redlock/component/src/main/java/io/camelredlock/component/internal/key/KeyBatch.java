@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
-import io.camelredlock.component.internal.work.EndBatch;
+import io.camelredlock.component.internal.work.CompletionBatch;
 import io.camelredlock.core.recipes.Once;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,12 +22,12 @@ final class KeyBatch {
 
     static void finish(Once.Claim claim, Runnable ifUnwritten) {
         open().finished.put(claim, ifUnwritten);
-        EndBatch.afterAll(KeyBatch::send);
+        CompletionBatch.afterAll(KeyBatch::send);
     }
 
     static void free(Once.Claim claim) {
         open().failed.add(claim);
-        EndBatch.afterAll(KeyBatch::send);
+        CompletionBatch.afterAll(KeyBatch::send);
     }
 
     private static KeyBatch open() {

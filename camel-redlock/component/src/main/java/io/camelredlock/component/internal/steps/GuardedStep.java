@@ -1,117 +1,149 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
-import io.camelredlock.component.internal.routes.ExchangeState;
+import io.camelredlock.component.internal.outage.TermCheck;
+import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.routes.Handlers;
 import io.camelredlock.component.internal.routes.LockTransfer;
-import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.ExchangeLocks;
-import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.component.internal.work.KeptLocks;
+import io.camelredlock.component.internal.work.MessageTransaction;
+import io.camelredlock.component.internal.work.WorkEnd;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
-import org.apache.camel.ExchangePropertyKey;
+import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
+import org.apache.camel.Route;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.processor.SendDynamicProcessor;
+import org.apache.camel.processor.SendProcessor;
+import org.apache.camel.spi.WrapAwareProcessor;
+import org.apache.camel.support.ExchangeHelper;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Fails an exchange that has lost its lock, instead of running the step. Thread-safe.
+ * The wrapper around every step. It passes on an exchange that has met none of our features as it is. Thread-safe.
  *
- * <p>The rollback mark is the only way to make Camel skip redeliveries and still run onException, which clears the
- * mark. Nothing would clear it in a doTry.
+ * <p>The checks run from top to bottom before the step, and from bottom to top after it, on the thread that ends it. A
+ * check that fails the exchange skips those below it, and the step.
+ *
+ * <pre>
+ * check               before the step                          after the step
+ * MessageTransaction  learns of a transacted JMS message
+ * WorkEnd                                                      settles the work that a send has handed on
+ * LossCheck           fails an exchange that has lost a lock   LockTransfer takes back locks that a queue has refused
+ * KeptLocks           notes the locks of the calling thread
+ * SavedProperties     saves what LossCheck needs               restores what the step has removed
+ * TermCheck           fails the item of a former leader        counts a failure after the term as a refusal
+ * StepErrors                                                   turns an Error into a failure, which all above then see
+ * </pre>
  */
-final class GuardedStep extends DelegateAsyncProcessor {
+final class GuardedStep extends DelegateAsyncProcessor implements WrapAwareProcessor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GuardedStep.class);
-    private static final ExchangeState<ReportedLosses> REPORTED = new ExchangeState<>("CamelRedlockLossTold");
+    private static final Set<String> HANDLERS = Set.of("doCatch", "doFinally", "onFallback", "onCompletion");
 
-    private final AtomicBoolean warned;
-    private final boolean ofHandler;
+    private final LossCheck loss;
+    private final TermCheck term;
+    private final boolean sends;
+    private final boolean isForFailures;
+    private final boolean isOfHandler;
 
-    /** {@code ofHandler} is true for a step within doCatch or the like. */
-    GuardedStep(Processor step, AtomicBoolean warned, boolean ofHandler) {
+    /** Null until the first exchange of an outermost step, because Camel creates the steps before the route. */
+    private volatile @Nullable Boolean followsTransactedJms;
+
+    GuardedStep(
+            CamelContext context,
+            NamedNode definition,
+            List<String> path,
+            Processor plain,
+            Processor step,
+            AtomicBoolean warned) {
         super(step);
-        this.warned = warned;
-        this.ofHandler = ofHandler;
+        loss = new LossCheck(warned);
+        term = new TermCheck(context, definition, path);
+        sends = plain instanceof SendProcessor || plain instanceof SendDynamicProcessor;
+        isForFailures = path.contains("onException");
+        isOfHandler = !Collections.disjoint(path, HANDLERS);
+        followsTransactedJms = definition.getParent() instanceof RouteDefinition ? null : false;
+    }
+
+    /** Without this interface, Camel would add a wrapper of its own. */
+    @Override
+    public Processor getWrapped() {
+        return processor;
     }
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        if (ExchangeLocks.seenBy(exchange).isEmpty()) {
-            return super.process(exchange, callback);
+        if (followsTransactedJms(exchange)) {
+            MessageTransaction.begin(exchange);
         }
-        if (!ofHandler) {
+        AsyncCallback after = sends && WorkEnd.isOpenIn(exchange) ? afterSend(exchange, callback) : callback;
+        List<ExchangeLocks> locks = ExchangeLocks.seenBy(exchange);
+        boolean checksLoss = !locks.isEmpty() && !isForFailures;
+        if (checksLoss && !isOfHandler) {
             Handlers.beforeOrdinaryStep(exchange);
         }
-        boolean inHandler = Handlers.isInErrorHandler(exchange);
-        Optional<LeaseLostException> lost = inHandler ? Optional.empty() : loss(exchange);
-        if (lost.isEmpty()) {
-            warnOfCopy(exchange);
-            LockTransfer<?> transfer = ExchangeLocks.beforeStep(exchange);
-            return super.process(exchange, done -> {
-                transfer.afterStep(exchange);
-                if (!inHandler) {
-                    Handlers.afterOrdinaryStep(exchange);
-                }
+        boolean isOrdinary = checksLoss && !Handlers.isInErrorHandler(exchange);
+        if (isOrdinary && loss.refuses(exchange)) {
+            after.done(true);
+            return true;
+        }
+        KeptLocks.beforeStep(exchange);
+        if (!locks.isEmpty()) {
+            after = keepingLocks(exchange, locks, isOrdinary, after);
+        }
+        AsyncCallback admitted = term.admit(exchange, after);
+        if (admitted == null) {
+            after.done(true);
+            return true;
+        }
+        return StepErrors.appliesTo(exchange)
+                ? StepErrors.run(processor, exchange, admitted)
+                : processor.process(exchange, admitted);
+    }
+
+    private boolean followsTransactedJms(Exchange exchange) {
+        Boolean known = followsTransactedJms;
+        if (known == null) {
+            Route running = ExchangeHelper.getRoute(exchange);
+            known = running != null
+                    && Endpoints.isOf(running.getEndpoint(), "jms")
+                    && Boolean.TRUE.equals(Endpoints.option(running.getEndpoint(), "transacted"));
+            followsTransactedJms = known;
+        }
+        return known;
+    }
+
+    private static AsyncCallback afterSend(Exchange exchange, AsyncCallback callback) {
+        return done -> {
+            try {
+                WorkEnd.afterSend(exchange);
+            } finally {
                 callback.done(done);
-            });
-        }
-        exchange.setException(lost.get());
-        if (!exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, false, boolean.class)) {
-            exchange.setRollbackOnly(true);
-        }
-        callback.done(true);
-        return true;
-    }
-
-    /** Reports each loss once, and again if Camel redelivers the step that reported it or a step around that one. */
-    private Optional<LeaseLostException> loss(Exchange exchange) {
-        ReportedLosses reported = REPORTED.getOrDefault(exchange, ReportedLosses.NOTHING);
-        boolean again = reported.by() != null
-                && ((reported.by() == this && exchange.getMessage().getHeader(Exchange.REDELIVERED) != null)
-                        || redeliveries(exchange) > reported.redeliveries());
-        for (ExchangeLock lock : ExchangeLocks.lost(exchange)) {
-            // The steps of onCompletion must run even if the route has lost a lock, unless they acquired it themselves.
-            boolean counts = lock.isOfCompletion() || !Handlers.isInCompletion(exchange);
-            Optional<LeaseLostException> loss = counts ? lock.loss() : Optional.empty();
-            if (loss.isPresent() && (again || !reported.held().contains(lock))) {
-                REPORTED.set(exchange, reported.and(lock, this, redeliveries(exchange)));
-                return loss;
             }
-        }
-        return Optional.empty();
+        };
     }
 
-    private static int redeliveries(Exchange exchange) {
-        return exchange.getMessage().getHeader(Exchange.REDELIVERY_COUNTER) instanceof Integer count ? count : 0;
-    }
-
-    /** Warns once that a copy has outlived the lock of its original. */
-    private void warnOfCopy(Exchange exchange) {
-        boolean outlives = !warned.get() && !Handlers.isInHandler(exchange) && ExchangeLocks.outlivesOriginal(exchange);
-        if (outlives && warned.compareAndSet(false, true)) {
-            LOG.warn(
-                    "Exchange {} continues after its lock was released: copies made by wireTap or aggregate do not"
-                            + " keep the lock of the original. This warning appears only once",
-                    exchange.getExchangeId());
-        }
-    }
-
-    /** The losses that an exchange has already failed with. */
-    private record ReportedLosses(
-            List<ExchangeLock> held, @Nullable GuardedStep by, int redeliveries) {
-
-        private static final ReportedLosses NOTHING = new ReportedLosses(List.of(), null, 0);
-
-        ReportedLosses and(ExchangeLock lock, GuardedStep step, int count) {
-            return new ReportedLosses(
-                    Stream.concat(held.stream(), Stream.of(lock)).toList(), step, count);
-        }
+    private AsyncCallback keepingLocks(
+            Exchange exchange, List<ExchangeLocks> locks, boolean isOrdinary, AsyncCallback callback) {
+        LockTransfer<?> transfer = isForFailures ? null : ExchangeLocks.beforeStep(exchange);
+        SavedProperties saved = new SavedProperties(exchange, locks);
+        return done -> {
+            saved.restore(exchange);
+            if (transfer != null) {
+                transfer.afterStep(exchange);
+            }
+            if (isOrdinary) {
+                Handlers.afterOrdinaryStep(exchange);
+            }
+            callback.done(done);
+        };
     }
 }

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.outage.SourceRoutes;
-import io.camelredlock.component.internal.outage.TermStep;
 import io.camelredlock.component.internal.work.ShapeWarnings;
 import java.util.List;
 import java.util.Objects;
@@ -11,13 +10,13 @@ import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
+import org.apache.camel.model.TransactedDefinition;
+import org.apache.camel.processor.RollbackProcessor;
+import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.InterceptStrategy;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the locks of an exchange before every step, except in onException. A listener cannot do this,
- * because it would change an exchange that another thread is processing. Thread-safe.
- */
+/** Wraps each step in a {@link GuardedStep}, and a few of Camel's patterns in a wrapper of their own. Thread-safe. */
 public final class LossGuard implements InterceptStrategy {
 
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -27,7 +26,6 @@ public final class LossGuard implements InterceptStrategy {
      * no plugins.
      */
     public static void addTo(CamelContext context) {
-        WorkEndSteps.addTo(context);
         SourceRoutes.of(context);
         boolean present = context.getCamelContextExtension().getInterceptStrategies().stream()
                 .anyMatch(LossGuard.class::isInstance);
@@ -44,26 +42,23 @@ public final class LossGuard implements InterceptStrategy {
     @Override
     public Processor wrapProcessorInInterceptors(
             CamelContext context, NamedNode definition, Processor target, @Nullable Processor nextTarget) {
-        boolean isForFailures = isWithin(definition, "onException");
-        Processor step = isForFailures ? target : withWorkarounds(definition, target);
-        Processor watched =
-                TermStep.around(new StepErrors(AggregationErrors.watch(context, target, step)), definition, context);
-        Processor kept = new KeptMarks(watched);
-        return isForFailures
-                ? kept
-                : new GuardedStep(
-                        kept, warned, isWithin(definition, "doCatch", "doFinally", "onFallback", "onCompletion"));
-    }
-
-    private static Processor withWorkarounds(NamedNode definition, Processor step) {
-        return "circuitBreaker".equals(definition.getShortName())
-                ? new CircuitBreakerSteps(step)
-                : SharedUnitOfWork.of(step);
-    }
-
-    private static boolean isWithin(NamedNode definition, String... kinds) {
-        return Stream.iterate(definition, Objects::nonNull, NamedNode::getParent)
+        Processor plain = nextTarget != null ? nextTarget : target;
+        List<String> path = Stream.iterate(definition, Objects::nonNull, NamedNode::getParent)
                 .map(NamedNode::getShortName)
-                .anyMatch(List.of(kinds)::contains);
+                .toList();
+        Processor step = target;
+        if (!path.contains("onException")) {
+            step = path.get(0).equals("circuitBreaker") ? new CircuitBreakerSteps(step) : SharedUnitOfWork.of(step);
+        }
+        step = AggregationErrors.watch(context, target, step);
+        step = new GuardedStep(context, definition, path, plain, step, warned);
+        // The remaining wrappers must see the failure that the guard makes of an Error or a lost lock.
+        step = TransactedStep.of(context, definition, plain, step);
+        if (plain instanceof IdempotentConsumer consumer) {
+            step = new WorkEndSteps(step, consumer);
+        }
+        boolean mayMarkRollback =
+                plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;
+        return mayMarkRollback ? new TransactedStep.InnerStep(step) : step;
     }
 }

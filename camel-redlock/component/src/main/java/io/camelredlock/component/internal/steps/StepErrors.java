@@ -4,12 +4,11 @@ package io.camelredlock.component.internal.steps;
 import io.camelredlock.component.internal.routes.ExchangeState;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.AsyncProcessor;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
-import org.apache.camel.Processor;
 import org.apache.camel.Route;
 import org.apache.camel.support.ExchangeHelper;
-import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * would wait for ever. Camel even reports the step as successful first, in a finally block. This class therefore passes
  * that report on only after the step has returned. Exchanges that have met no lock, key or RedlockLeadershipPolicy keep Camel's behaviour.
  */
-public final class StepErrors extends DelegateAsyncProcessor {
+public final class StepErrors {
 
     /** Why an exchange is watched. */
     private enum Watch {
@@ -31,9 +30,7 @@ public final class StepErrors extends DelegateAsyncProcessor {
     private static final String WATCHED_FILES = "CamelRedlockWatchesFiles";
     private static final ExchangeState<Watch> WATCHED = new ExchangeState<>("CamelRedlockFailsOnError");
 
-    public StepErrors(Processor step) {
-        super(step);
-    }
+    private StepErrors() {}
 
     /** Applies to the remaining steps of the exchange and of its copies. */
     public static void watch(Exchange exchange) {
@@ -68,19 +65,20 @@ public final class StepErrors extends DelegateAsyncProcessor {
         return WATCHED.get(exchange) != null;
     }
 
-    @Override
-    public boolean process(Exchange exchange, AsyncCallback callback) {
-        if (!isWatched(exchange)) {
-            if (!isWatchedFile(exchange)) {
-                return super.process(exchange, callback);
-            }
+    /** Whether the next step must go through {@link #run}. */
+    static boolean appliesTo(Exchange exchange) {
+        if (isWatchedFile(exchange)) {
             watchFromStart(exchange);
         }
+        return isWatched(exchange);
+    }
+
+    static boolean run(AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
         AggregationErrors.watchPart(exchange);
         StepEnd end = new StepEnd(callback);
         boolean sync;
         try {
-            sync = super.process(exchange, end);
+            sync = step.process(exchange, end);
         } catch (Error failure) {
             if (!end.reported.compareAndSet(false, true)) {
                 throw failure; // the exchange has moved on, so the Error belongs to later code
@@ -99,7 +97,7 @@ public final class StepErrors extends DelegateAsyncProcessor {
         private final AsyncCallback callback;
         private final AtomicBoolean reported = new AtomicBoolean();
         private volatile @Nullable Thread caller = Thread.currentThread();
-        private boolean heldBack;
+        private boolean postponed;
 
         StepEnd(AsyncCallback callback) {
             this.callback = callback;
@@ -108,7 +106,7 @@ public final class StepErrors extends DelegateAsyncProcessor {
         @Override
         public void done(boolean sync) {
             if (sync && Thread.currentThread().equals(caller)) {
-                heldBack = true;
+                postponed = true;
             } else if (reported.compareAndSet(false, true)) {
                 callback.done(sync);
             }
@@ -116,7 +114,7 @@ public final class StepErrors extends DelegateAsyncProcessor {
 
         void returned() {
             caller = null;
-            if (heldBack) {
+            if (postponed) {
                 done(true);
             }
         }

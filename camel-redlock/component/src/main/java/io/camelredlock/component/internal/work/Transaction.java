@@ -63,7 +63,7 @@ final class Transaction {
 
     /** Marks the keys first, so that the next holder of a lock around them need not wait for them. */
     void end(Result result) {
-        EndBatch.end(close(), watcher -> watcher.accept(result));
+        CompletionBatch.end(close(), watcher -> watcher.accept(result));
         ended = true;
         endLocks();
     }
@@ -80,7 +80,7 @@ final class Transaction {
 
     /** Undoes the work that began after the savepoint. */
     void rollBackTo(int savepoint) {
-        EndBatch.end(takeFrom(savepoint), watcher -> watcher.accept(Result.ROLLED_BACK));
+        CompletionBatch.end(takeFrom(savepoint), watcher -> watcher.accept(Result.ROLLED_BACK));
     }
 
     private synchronized List<Consumer<Result>> close() {

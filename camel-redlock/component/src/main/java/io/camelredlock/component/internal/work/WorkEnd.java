@@ -308,7 +308,7 @@ public final class WorkEnd {
             Parts parts = Parts.of(exchange);
             if (parts != null) {
                 PARTS.set(exchange, null);
-                EndBatch.end(parts.legs(), part -> part.end(exchange));
+                CompletionBatch.end(parts.legs(), part -> part.end(exchange));
             }
             end(exchange);
         }

@@ -67,8 +67,6 @@ class WrappedStepsIT extends OneLockContext {
         locks.context.getRegistry().bind("jta", jta);
         startRoutes(r -> {
             r.from("direct:GuardedStep").log("step");
-            r.from("direct:StepErrors").log("step");
-            r.from("direct:KeptMarks").removeProperties("*");
             r.from("direct:CircuitBreakerSteps").circuitBreaker().log("step");
             r.from("direct:SharedUnitOfWork-split")
                     .split(r.body())
@@ -81,11 +79,9 @@ class WrappedStepsIT extends OneLockContext {
             r.from("direct:SharedUnitOfWork-loop").loop(2).copy().log("step");
             r.from("direct:PartsStep-split").split(r.body()).log("step");
             r.from("direct:PartsStep-recipientList").recipientList(r.body());
-            r.from("direct:BlockStep")
+            r.from("direct:WorkEndSteps")
                     .idempotentConsumer(r.body(), new RedlockIdempotentRepository("orders"))
                     .log("step");
-            r.from("direct:SendStep-to").to("log:step");
-            r.from("direct:SendStep-toD").toD("log:${body}");
             r.from("direct:InnerStep").markRollbackOnlyLast();
             r.from("direct:TransactedStep-spring").transacted("spring").log("step");
             r.from("direct:TransactedStep-jta").transacted("jta").log("step");
@@ -93,7 +89,7 @@ class WrappedStepsIT extends OneLockContext {
             r.from("direct:TransactedStep-jta-policy").policy("jta").log("step");
         });
 
-        assertThat(locks.context.getRoutes()).hasSize(17).allSatisfy(route -> {
+        assertThat(locks.context.getRoutes()).hasSize(13).allSatisfy(route -> {
             String wrapper = route.getEndpoint().getEndpointUri().replaceAll("direct://|-.*", "");
             assertThat(typesIn(route.navigate())).contains(wrapper);
         });

@@ -12,12 +12,12 @@ import org.slf4j.LoggerFactory;
  * The work that one commit or one exchange ends. Its listeners can send their commands to Redis first, and then wait for
  * all replies together. Otherwise a large batch would take one round trip per part, during which a crash repeats it.
  */
-public final class EndBatch {
+public final class CompletionBatch {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EndBatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CompletionBatch.class);
     private static final ThreadLocal<@Nullable List<Runnable>> DEFERRED = new ThreadLocal<>();
 
-    private EndBatch() {}
+    private CompletionBatch() {}
 
     /** Runs the action on this thread after the other listeners of the batch, or at once if there is no batch. */
     public static void afterAll(Runnable action) {
@@ -38,7 +38,7 @@ public final class EndBatch {
         } finally {
             DEFERRED.remove();
         }
-        deferred.forEach(EndBatch::run);
+        deferred.forEach(CompletionBatch::run);
     }
 
     private static void run(Runnable ending) {

@@ -6,18 +6,14 @@ import io.camelredlock.component.internal.routes.Handlers;
 import io.camelredlock.core.LeaseLostException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
-import org.apache.camel.Processor;
 import org.apache.camel.model.OnExceptionDefinition;
 import org.apache.camel.support.ExchangeHelper;
-import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A step that fails after the term also counts as refused. camel-master interrupts the steps of a former leader, and
  * an error handler could not tell the result from bad input.
  */
-public final class TermStep extends DelegateAsyncProcessor {
+public final class TermCheck {
 
     private static final Set<String> HANDLERS = Set.of("onException", "onCompletion", "doCatch", "doFinally");
 
@@ -38,49 +34,47 @@ public final class TermStep extends DelegateAsyncProcessor {
     private final SourceRoutes routes;
     private final boolean isOutermost;
     private final boolean isCollected;
+    private final boolean isOfHandler;
+    private final boolean beginsHandler;
 
-    private TermStep(Processor step, SourceRoutes routes, String parent) {
-        super(step);
-        this.routes = routes;
-        this.isOutermost = parent.equals("route");
-        this.isCollected = COLLECTING.contains(parent);
-    }
-
-    public static Processor around(Processor step, NamedNode definition, CamelContext context) {
-        if (definition.getParent() instanceof OnExceptionDefinition handler
-                && handler.getOutputs().indexOf(definition) == 0) {
-            return new HandlerStart(step);
-        }
-        List<String> path = Stream.iterate(definition, Objects::nonNull, NamedNode::getParent)
-                .map(NamedNode::getShortName)
-                .toList();
+    /** {@code path} has the short names of the step and of those around it, from the inside out. */
+    public TermCheck(CamelContext context, NamedNode step, List<String> path) {
         // Camel lets nobody wrap a doTry.
         String parent = path.stream()
                 .skip(1)
                 .filter(name -> !name.equals("doTry"))
                 .findFirst()
                 .orElse("route");
-        return Collections.disjoint(path, HANDLERS) ? new TermStep(step, SourceRoutes.of(context), parent) : step;
+        routes = SourceRoutes.of(context);
+        isOutermost = parent.equals("route");
+        isCollected = COLLECTING.contains(parent);
+        isOfHandler = !Collections.disjoint(path, HANDLERS);
+        beginsHandler = step.getParent() instanceof OnExceptionDefinition handler
+                && handler.getOutputs().indexOf(step) == 0;
     }
 
-    @Override
-    public boolean process(Exchange exchange, AsyncCallback callback) {
-        Terms.Term term = termOf(exchange);
+    /** Returns the callback for the step, or null if it has failed the exchange. */
+    public @Nullable AsyncCallback admit(Exchange exchange, AsyncCallback callback) {
+        Object caught = beginsHandler ? exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) : null;
+        if (caught instanceof LeadershipLostException || caught instanceof LeaseLostException) {
+            // With the rollback mark, Camel would run only one step of a handler that leaves the failure in place.
+            exchange.setRollbackOnly(false);
+        }
+        Terms.Term term = isOfHandler ? null : termOf(exchange);
         if (term == null) {
-            return super.process(exchange, callback);
+            return callback;
         }
         if (term.refuses()) {
             term.fail(exchange);
-            callback.done(true);
-            return true;
+            return null;
         }
-        return super.process(exchange, done -> {
+        return done -> {
             boolean isCutShort = exchange.isFailed() ? term.refuses() : term.lacksPartOf(exchange);
             if (isCutShort && exchange.getException(LeadershipLostException.class) == null) {
                 term.fail(exchange);
             }
             callback.done(done);
-        });
+        };
     }
 
     private Terms.@Nullable Term termOf(Exchange exchange) {
@@ -103,22 +97,5 @@ public final class TermStep extends DelegateAsyncProcessor {
                 && (exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != null
                         || Handlers.isInHandler(exchange));
         return mayHandle ? null : source.terms().of(origin);
-    }
-
-    /** With the rollback mark of a refusal, Camel would run only one step of a handler that leaves the failure in place. */
-    private static final class HandlerStart extends DelegateAsyncProcessor {
-
-        HandlerStart(Processor step) {
-            super(step);
-        }
-
-        @Override
-        public boolean process(Exchange exchange, AsyncCallback callback) {
-            Object caught = exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT);
-            if (caught instanceof LeadershipLostException || caught instanceof LeaseLostException) {
-                exchange.setRollbackOnly(false);
-            }
-            return super.process(exchange, callback);
-        }
     }
 }
