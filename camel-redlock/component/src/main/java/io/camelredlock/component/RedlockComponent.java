@@ -9,6 +9,7 @@ import io.camelredlock.component.internal.monitor.LockRoutes;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.steps.LossGuard;
 import io.camelredlock.component.internal.tick.TickJobs;
+import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.core.Redlock;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -117,7 +118,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
         if (!isRunAllowed()) {
             throw new IllegalStateException("the redlock component is not started: start it, or its context");
         }
-        return engine.get().redlock();
+        return StepCalls.attachTo(engine.get(), getCamelContext());
     }
 
     ComponentLocks locks() {

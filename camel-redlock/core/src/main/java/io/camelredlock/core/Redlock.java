@@ -4,6 +4,7 @@ package io.camelredlock.core;
 import io.camelredlock.core.internal.acquire.AcquireCalls;
 import io.camelredlock.core.internal.acquire.ForceReleaseRound;
 import io.camelredlock.core.internal.acquire.InspectRound;
+import io.camelredlock.core.internal.acquire.LockOwners;
 import io.camelredlock.core.internal.acquire.LockRegistry;
 import io.camelredlock.core.internal.acquire.ThreadHolds;
 import io.camelredlock.core.internal.acquire.ThreadLock;
@@ -50,6 +51,7 @@ public final class Redlock implements AutoCloseable {
     private final AcquireCalls acquisitions;
     private final Membership membership;
     private final ThreadHolds threadHolds;
+    private final LockOwners lockOwners;
     private final Retries retries;
     private final Shutdown shutdown;
 
@@ -69,7 +71,8 @@ public final class Redlock implements AutoCloseable {
         leases = new Leases(group, callbacks);
         registry = new LockRegistry(group, leases);
         acquisitions = new AcquireCalls(registry, callbacks, options.nodeTimeout());
-        threadHolds = new ThreadHolds(timers, options.extendPeriod());
+        threadHolds = new ThreadHolds(acquisitions, environment.ticker());
+        lockOwners = new LockOwners(timers, options.extendPeriod(), callbacks.executor());
         membership = new Membership(group, callbacks, registry.notifications());
         retries = new Retries(timers, options);
         shutdown = new Shutdown(() -> CompletableFuture.allOf(
@@ -115,7 +118,7 @@ public final class Redlock implements AutoCloseable {
      * @throws TakeoverPendingException if a previous holder may still be active
      */
     public Optional<Lease> tryAcquire(String... resources) {
-        return acquisitions.uninterruptibly(request(resources).timeout(Duration.ZERO));
+        return threadHolds.tryAcquire(request(resources).timeout(Duration.ZERO));
     }
 
     /**
@@ -127,7 +130,7 @@ public final class Redlock implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted; no key is left behind
      */
     public Optional<Lease> acquire(LeaseRequest request) throws InterruptedException {
-        return acquisitions.interruptibly(request);
+        return threadHolds.acquire(request);
     }
 
     /** Asynchronous {@link #acquire}. Cancelling the future ends the attempts, and the engine then removes their keys. */
@@ -181,22 +184,31 @@ public final class Redlock implements AutoCloseable {
     }
 
     /**
-     * Acquires a lease, extends it while the work runs, and always releases it.
+     * Acquires a lease, extends it while the work runs, and always releases it. It does not wait for a commit.
+     *
+     * <p>If this thread holds all the resources through {@code use}, {@link #lock}, an annotated method or the exchange that calls it,
+     * the work gets that lease, which ends with its last entry.
      *
      * @return the result of the work; empty if somebody else holds a resource, or if the work returned null
-     * @throws LeaseLostException if the lease was lost before the work returned
+     * @throws LeaseLostException if the lease was lost before the work returned, or if the work has seen its signal fire
+     *     because the application stops
      * @throws Exception if the work throws
      */
     public <T> Optional<T> use(LeaseRequest request, Work<T> work) throws Exception {
-        return acquisitions.use(request, work);
+        return threadHolds.use(request, work);
     }
 
     /**
      * Returns a re-entrant {@link Lock} that a thread owns and the engine extends. All views of one resource share their
-     * holds. If a thread ends without {@code unlock}, the engine logs a warning and lets the lock expire.
+     * holds, and re-enter what {@link #use} does. If a thread ends without {@code unlock}, the engine logs a warning and lets the lock expire.
      */
     public Lock lock(String resource) {
-        return new ThreadLock(this, acquisitions::uninterruptibly, resource, threadHolds);
+        return new ThreadLock(this, resource, threadHolds, lockOwners);
+    }
+
+    /** Returns the locks of this engine's threads, for frameworks. */
+    public ThreadLocks threadLocks() {
+        return threadHolds;
     }
 
     /** Creates an election for the namespace. Call {@link LeaderElection#start} to compete. */
@@ -269,7 +281,7 @@ public final class Redlock implements AutoCloseable {
             return Optional.empty();
         }
         if (!options.takeover().keepsTerms()) {
-            return Optional.of("this member does not use takeover=confirmed");
+            return Optional.of("this member does not use takeover=rollCall");
         }
         return Optional.of(group.trust().confirmations().obstacle()).filter(why -> !why.isEmpty());
     }

@@ -37,7 +37,7 @@ final class FailOverOutlookIT {
 
             await().atMost(PATIENCE).until(() -> outlook(confirmed).containsValue(false));
             assertThat(console(confirmed)).contains("a leader would lose its term: a member uses takeover=guarded");
-            assertThat(outlook(guarded).get("obstacle")).isEqualTo("this member does not use takeover=confirmed");
+            assertThat(outlook(guarded).get("obstacle")).isEqualTo("this member does not use takeover=rollCall");
         }
     }
 

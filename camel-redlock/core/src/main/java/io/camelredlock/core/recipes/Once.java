@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.recipes;
 
-import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
@@ -14,6 +13,7 @@ import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.core.ThreadLocks;
 import io.camelredlock.core.Work;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,10 +129,9 @@ public final class Once {
         if (begun.isEmpty()) {
             return Optional.empty();
         }
-        try (Claim claim = begun.get()) {
-            AbortSignal signal = AbortSignal.of(claim.lease());
-            T result = work.run(claim.lease(), signal);
-            signal.throwIfAborted();
+        try (Claim claim = begun.get();
+                ThreadLocks.Entry running = redlock.threadLocks().track(claim.lease())) {
+            T result = running.run(work);
             claim.finish();
             return Optional.ofNullable(result);
         }

@@ -49,8 +49,10 @@ public final class CamelEngine {
     private final ScheduledExecutorService timers;
     private final Optional<EmbeddedRedis> embedded;
     private final Redlock redlock;
+    private final StopTimeout stopTimeout;
 
     public CamelEngine(CamelContextAware owner, EngineOptions options, Metrics metrics) {
+        stopTimeout = new StopTimeout(owner.getCamelContext());
         embedded = options.embedded();
         JedisOptions connection = embedded.map(EmbeddedRedis::start).orElse(options.connection());
         threads = owner.getCamelContext().getExecutorServiceManager();
@@ -148,9 +150,12 @@ public final class CamelEngine {
         };
     }
 
-    /** Releases all leases and disconnects, which blocks as {@link Redlock#close} does. Then ends the threads. */
+    /** Waits for Java code that works under a lock, closes as {@link Redlock#close} does, and ends the threads. */
     public void close() {
+        Duration timeout = stopTimeout.get();
+        long began = redlock.ticker().nanos();
         counters.jobs().whenUnneeded(() -> {
+            redlock.threadLocks().drain(timeout.minusNanos(redlock.ticker().nanos() - began));
             redlock.close();
             embedded.ifPresent(EmbeddedRedis::stop);
         });

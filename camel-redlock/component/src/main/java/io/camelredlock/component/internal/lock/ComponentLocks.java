@@ -141,6 +141,16 @@ public final class ComponentLocks {
         return lock;
     }
 
+    /** Borrows a lock that an annotated method has left to the transaction of this thread. */
+    Optional<ExchangeLock> borrowFromMethod(List<String> names, LeaseRequest request, LockSettings settings) {
+        return redlock().threadLocks().borrow(request).map(entry -> {
+            LockPurpose part = new LockPurpose(LockPurpose.Kind.LOCK, names, LockPurpose.GUARD.ending());
+            ExchangeLock lock = new ExchangeLock(entry.lease(), part, terms(settings), engine, ticker(), () -> {});
+            lock.endWith(entry::close);
+            return lock;
+        });
+    }
+
     static void give(ExchangeLock lock, Exchange exchange) {
         ExchangeLocks.add(lock, exchange);
         StepErrors.watch(exchange);

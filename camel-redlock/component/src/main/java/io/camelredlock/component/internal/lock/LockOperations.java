@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.camel.Exchange;
 
-/** Runs the operations of a step. Blocks only for one attempt beside kept locks; only the returned result changes the exchange. */
+/** Runs the operations of a step. Blocks only beside kept locks; only the returned result changes the exchange. */
 public record LockOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
     /**
@@ -53,20 +53,22 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
 
     /** Re-enters a lock that a transaction of this thread keeps. If that is not possible, it releases the lock. */
     private Optional<StepResult.Pending> borrow(LockCall call, Exchange exchange) {
-        KeptLocks kept = KeptLocks.of(exchange);
-        if (kept == null) {
-            return Optional.empty();
-        }
         boolean isPlainLock = settings.getPermits() <= 1
                 && settings.getScope() == RedlockScope.exchange
                 && call.operation() != RedlockOperation.oncePerTick;
-        Optional<ExchangeLock> lent = isPlainLock
-                ? kept.borrow(
-                        call.resources(), locks::sharesEngineWith, settings.getMaxHold(), () -> locks.terms(settings))
-                : Optional.empty();
-        if (lent.isEmpty()) {
-            boolean waits = !call.request(locks.redlock(), settings).timeout().isZero();
-            kept.release(call.resources(), locks::sharesEngineWith, waits);
+        LeaseRequest request = call.request(locks.redlock(), settings);
+        Optional<ExchangeLock> lent =
+                isPlainLock ? locks.borrowFromMethod(call.resources(), request, settings) : Optional.empty();
+        KeptLocks kept = KeptLocks.of(exchange);
+        if (kept != null && lent.isEmpty() && isPlainLock) {
+            lent = kept.borrow(
+                    call.resources(), locks::sharesEngineWith, settings.getMaxHold(), () -> locks.terms(settings));
+        }
+        if (kept != null && lent.isEmpty()) {
+            kept.release(
+                    call.resources(),
+                    locks::sharesEngineWith,
+                    !request.timeout().isZero());
         }
         return lent.map(lock -> done(borrower -> ComponentLocks.give(lock, borrower)));
     }

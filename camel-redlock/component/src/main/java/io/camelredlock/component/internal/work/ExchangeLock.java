@@ -11,6 +11,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Release;
+import io.camelredlock.core.ThreadLocks;
 import io.camelredlock.core.Ticker;
 import java.time.Duration;
 import java.util.Collections;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -62,6 +64,11 @@ public final class ExchangeLock {
     private final Supplier<CamelEngine> engine;
     private final Runnable onReleased;
     private final LockEntries entries = new LockEntries();
+    private final CallLoans calls = new CallLoans();
+
+    /** Completes when the exchange has ended the lock and minHold is over. */
+    private final CompletableFuture<?> idle = new CompletableFuture<>();
+
     private final Ticker ticker;
     private final long acquiredNanos;
 
@@ -232,6 +239,45 @@ public final class ExchangeLock {
         return lent;
     }
 
+    /** Lets the end of this lock run the action instead of a release. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the action.
+    public void endWith(Runnable giveBack) {
+        CompletableFuture<Release> returned = new CompletableFuture<>();
+        returned.thenRun(giveBack);
+        loan = returned;
+    }
+
+    /** False for permits, ticks, keys, and leases that Java code has passed to the route. */
+    boolean isPlainLock() {
+        return purpose.kind() == LockPurpose.Kind.LOCK && !Terms.PASSED.equals(terms);
+    }
+
+    /** Lends the lease to Java code on this thread, if its release is still to come. That release then waits for the loan. */
+    Optional<ThreadLocks.Loan> lendToCall(Duration timeout, BooleanSupplier isStillHeld) {
+        if (!calls.take(timeout)) {
+            return Optional.empty();
+        }
+        if (!isStillHeld.getAsBoolean() || !lease.isValid()) {
+            calls.giveBack();
+            return Optional.empty();
+        }
+        return Optional.of(new ThreadLocks.Loan(lease, idle, this::takeBack));
+    }
+
+    /** Waits for a release that is due now, as Java code does for its own locks. That paces a large commit. */
+    private void takeBack() {
+        boolean wasValid = lease.isValid();
+        calls.giveBack();
+        CompletableFuture<Release> sent = sentRelease;
+        if (sent != null && wasValid) {
+            sent.handle((result, logged) -> true).join();
+        }
+    }
+
+    boolean isLentToCall() {
+        return !calls.returned().isDone();
+    }
+
     /** Records that a transaction keeps the lock, for the error of an exchange that waits for it in vain. */
     void keptBy(Thread thread) {
         String name = thread.getName();
@@ -276,9 +322,11 @@ public final class ExchangeLock {
     }
 
     private CompletionStage<Release> sendRelease(Executor threads) {
-        CompletableFuture<Release> sent = lease.releaseAsync(threads).toCompletableFuture();
-        sentRelease = sent;
-        return sent;
+        return calls.returned().thenCompose(back -> {
+            CompletableFuture<Release> sent = lease.releaseAsync(threads).toCompletableFuture();
+            sentRelease = sent;
+            return sent;
+        });
     }
 
     /** Returns null while the release is put off. */
@@ -289,9 +337,10 @@ public final class ExchangeLock {
 
     private CompletionStage<Release> end(Supplier<CompletionStage<Release>> release) {
         ended = true;
+        terms.minHold().thenRun(() -> idle.complete(null));
         CompletableFuture<Release> returned = loan;
         if (returned != null) {
-            terms.minHold().thenRun(() -> returned.complete(Release.RELEASED));
+            terms.minHold().thenCompose(over -> calls.returned()).thenRun(() -> returned.complete(Release.RELEASED));
             return returned;
         }
         return terms.minHold().thenCompose(over -> {

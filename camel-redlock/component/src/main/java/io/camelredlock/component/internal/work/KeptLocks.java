@@ -5,6 +5,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.camelredlock.component.internal.routes.Copies;
 import io.camelredlock.component.internal.routes.ExchangeState;
 import io.camelredlock.core.Release;
+import io.camelredlock.core.ThreadLocks;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -121,6 +123,10 @@ public final class KeptLocks {
         return locks == null || locks.isEmpty() ? null : locks;
     }
 
+    static @Nullable KeptLocks ofThread() {
+        return OF_THREAD.get();
+    }
+
     private synchronized boolean isEmpty() {
         return byName.isEmpty();
     }
@@ -132,17 +138,39 @@ public final class KeptLocks {
      */
     public synchronized Optional<ExchangeLock> borrow(
             List<String> names, Predicate<ExchangeLock> onEngine, long maxHold, Supplier<ExchangeLock.Terms> terms) {
+        return lendable(names, onEngine, lock -> lock.holdLeft() >= maxHold / 2).map(kept -> {
+            kept.returned = new CompletableFuture<>();
+            kept.latest = kept.lock.lend(names, terms.get(), kept.returned);
+            return kept.latest;
+        });
+    }
+
+    /** Lends a kept lock to Java code by the same rules, or else makes way as {@link #release} does. */
+    Optional<ThreadLocks.Loan> lendToCall(List<String> names, Predicate<ExchangeLock> onEngine, boolean waits) {
+        Optional<ThreadLocks.Loan> loan = lendable(
+                        names, onEngine, lock -> lock.holdLeft() >= lock.terms().maxHold() / 2)
+                .flatMap(kept -> kept.lock.lendToCall(Duration.ZERO, () -> !kept.freed.isDone()));
+        if (loan.isEmpty()) {
+            release(names, onEngine, waits);
+        }
+        return loan;
+    }
+
+    boolean has(List<String> names, Predicate<ExchangeLock> onEngine) {
+        return named(names).stream().anyMatch(kept -> onEngine.test(kept.lock));
+    }
+
+    private Optional<Kept> lendable(
+            List<String> names, Predicate<ExchangeLock> onEngine, Predicate<ExchangeLock> lasts) {
         for (Kept kept : named(names.subList(0, 1))) {
             ExchangeLock lock = kept.lock;
             boolean fits = lock.purpose().kind() == LockPurpose.Kind.LOCK
                     && lock.purpose().names().containsAll(names)
                     && !kept.latest.hasMinHold()
                     && onEngine.test(lock);
-            boolean lasts = lock.lease().isValid() && lock.holdLeft() >= maxHold / 2;
-            if (fits && lasts && kept.returned.isDone() && equals(OF_THREAD.get())) {
-                kept.returned = new CompletableFuture<>();
-                kept.latest = lock.lend(names, terms.get(), kept.returned);
-                return Optional.of(kept.latest);
+            boolean isFree = kept.returned.isDone() && !lock.isLentToCall();
+            if (fits && isFree && lock.lease().isValid() && lasts.test(lock) && equals(OF_THREAD.get())) {
+                return Optional.of(kept);
             }
         }
         return Optional.empty();
@@ -163,7 +191,11 @@ public final class KeptLocks {
         }
     }
 
+    /** A lock that Java code still needs is never freed early. */
     private void freeEarly(Kept kept) {
+        if (kept.lock.isLentToCall() || kept.latest.isLentToCall()) {
+            return;
+        }
         if (kept.lock.purpose().kind() == LockPurpose.Kind.LOCK) {
             ShapeWarnings.keptLockIsReleased(
                     kept.lock.origin().route(), kept.lock.purpose().names());

@@ -42,7 +42,10 @@ public final class LockEnd {
             return Step.STILL_HELD;
         }
         if (lock.isManual() || !lock.needsRelease() || !leaveToTransaction(lock, exchange)) {
-            return Step.DUE;
+            if (!lock.isLentToCall()) {
+                return Step.DUE;
+            }
+            lock.release(); // The step must not wait for a call that ends later on this thread.
         }
         ExchangeLocks.remove(lock, exchange);
         return Step.PUT_OFF;
@@ -70,7 +73,7 @@ public final class LockEnd {
             return true;
         }
         Transaction first = lock.origin().transaction();
-        if (wanted && (current != null || (first != null && !first.hasEnded()))) {
+        if (wanted && !lock.isLentToCall() && (current != null || (first != null && !first.hasEnded()))) {
             ShapeWarnings.lockEndsBeforeCommit(
                     lock.origin().route(), lock.purpose().names());
         }

@@ -22,10 +22,22 @@ final class SpringTransactions {
                 || !TransactionSynchronizationManager.getResourceMap().isEmpty();
     }
 
+    static boolean isActive() {
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive();
+    }
+
+    /** Only the stack tells that the commit is over while Spring calls afterCommit. */
+    static boolean mayWrite() {
+        return !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.noneMatch(frame -> frame.getMethodName().equals("afterCommit")));
+    }
+
     /** Returns null unless Spring will report the end of a transaction. */
     static @Nullable Transaction current() {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()
-                || !TransactionSynchronizationManager.isActualTransactionActive()) {
+        if (!isActive()) {
             return null;
         }
         Reporter reporter = CURRENT.get();

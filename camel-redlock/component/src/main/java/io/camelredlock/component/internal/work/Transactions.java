@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.internal.routes.Libraries;
 import java.util.function.Consumer;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,14 @@ public final class Transactions {
                 || TransactedScope.innermost() != null
                 || (HAS_SPRING && SpringTransactions.isOpen())
                 || (HAS_JTA && JtaTransactions.of(exchange.getContext()).isOpen());
+    }
+
+    /** Whether this thread is in a transaction that may write. A context that has not started may lack its JTA manager. */
+    static boolean mayWrite(CamelContext context) {
+        if (HAS_SPRING && SpringTransactions.isActive()) {
+            return SpringTransactions.mayWrite();
+        }
+        return HAS_JTA && context.isStarted() && JtaTransactions.of(context).isOpen();
     }
 
     /** Returns the open transaction. Null if there is none, or if nothing will report its end. */

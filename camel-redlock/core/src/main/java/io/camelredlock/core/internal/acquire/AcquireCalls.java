@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Work;
 import io.camelredlock.core.internal.concurrent.Guard;
 import io.camelredlock.core.internal.concurrent.Waiting;
-import io.camelredlock.core.internal.lease.LeaseSignal;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,10 +20,10 @@ public record AcquireCalls(LockRegistry registry, UserCallbacks callbacks, Durat
         return Waiting.on(registry.acquire(request).result()).map(lease -> lease);
     }
 
-    public Optional<Lease> interruptibly(LeaseRequest request) throws InterruptedException {
+    public Optional<Lease> interruptibly(LeaseRequest request, Consumer<String> refusedBy) throws InterruptedException {
         AcquireLoop acquisition = registry.acquire(request);
         try {
-            return Waiting.interruptiblyOn(acquisition.result()).map(lease -> lease);
+            return explained(Waiting.interruptiblyOn(acquisition.result()), acquisition, refusedBy);
         } catch (InterruptedException interrupted) {
             acquisition.abort();
             // An attempt under way may still take the keys, and would turn away whoever tries next. It has at most four
@@ -36,27 +33,18 @@ public record AcquireCalls(LockRegistry registry, UserCallbacks callbacks, Durat
         }
     }
 
-    public <T> Optional<T> use(LeaseRequest request, Work<T> work) throws Exception {
-        Optional<Lease> acquired = interruptibly(request.autoExtend(true));
-        if (acquired.isEmpty()) {
-            return Optional.empty();
+    private static Optional<Lease> explained(
+            Optional<? extends Lease> lease, AcquireLoop acquisition, Consumer<String> refusedBy) {
+        if (lease.isEmpty()) {
+            acquisition.holder().ifPresent(refusedBy);
         }
-        try (Lease lease = acquired.get()) {
-            AbortSignal signal = new LeaseSignal(lease);
-            T result = work.run(lease, signal);
-            signal.throwIfAborted();
-            return Optional.ofNullable(result);
-        }
+        return lease.map(held -> held);
     }
 
     public CompletableFuture<Optional<Lease>> async(LeaseRequest request, Executor on, Consumer<String> refusedBy) {
         AcquireLoop acquisition = registry.acquire(request);
-        CompletableFuture<Optional<Lease>> result = acquisition.result().thenApply(lease -> {
-            if (lease.isEmpty()) {
-                acquisition.holder().ifPresent(refusedBy);
-            }
-            return lease.map(held -> held);
-        });
+        CompletableFuture<Optional<Lease>> result =
+                acquisition.result().thenApply(lease -> explained(lease, acquisition, refusedBy));
         CompletableFuture<Optional<Lease>> delivered =
                 callbacks.deliver(result, on, lease -> lease.ifPresent(Lease::releaseAsync));
         Guard.whenDone(delivered, (lease, failure) -> {

@@ -1,85 +1,255 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import static org.awaitility.Awaitility.await;
+
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.LockTakenException;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.ThreadLocks;
+import io.camelredlock.core.Ticker;
+import io.camelredlock.core.Work;
+import io.camelredlock.core.internal.concurrent.Guard;
+import io.camelredlock.core.internal.lease.HeldLease;
+import io.camelredlock.core.internal.lease.Losses;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
- * Counts how often each thread holds each {@link java.util.concurrent.locks.Lock}, and checks periodically for owners
- * that have ended without unlocking. Thread-safe.
+ * Knows which locks each thread holds. Thread-safe.
+ *
+ * <p>A call looks in three places before it asks Redis. It re-enters a {@link Hold} under which its thread is running. Otherwise
+ * it borrows from the host, which knows the exchange that calls it and the locks that steps have left to the transaction.
+ * Otherwise it enters a hold that is only kept for a commit, once no exchange works under that any more. The last entry of a hold
+ * releases the lease or gives it back to the host. Only a thread itself enters its holds, but any thread may close an entry.
  */
-public final class ThreadHolds {
+public final class ThreadHolds implements ThreadLocks {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ThreadHolds.class);
+    private static final Host NO_HOST = () -> false;
 
-    private record Key(Thread thread, String resource) {}
+    private final AcquireCalls acquisitions;
+    private final OpenEntries entries;
+    private final Map<Hold.Key, Hold> holds = new ConcurrentHashMap<>();
 
-    /** One lease and how often its thread has locked it. */
-    record Hold(Lease lease, int count) {}
+    /** The leases that a thread has acquired but never re-enters. They serve only the warnings. */
+    private final Map<Hold.Key, Lease> plainLeases = new ConcurrentHashMap<>();
 
-    private final Timers timers;
-    private final Duration checkPeriod;
-    private final Map<Key, Hold> holds = new ConcurrentHashMap<>();
-    private final AtomicBoolean watching = new AtomicBoolean();
+    private volatile Host host = NO_HOST;
+    private final HoldWarnings warnings = new HoldWarnings(() -> host.isInTransaction());
 
-    public ThreadHolds(Timers timers, Duration checkPeriod) {
-        this.timers = timers;
-        this.checkPeriod = checkPeriod;
+    public ThreadHolds(AcquireCalls acquisitions, Ticker ticker) {
+        this.acquisitions = acquisitions;
+        this.entries = new OpenEntries(acquisitions.callbacks(), ticker);
     }
 
-    /** The current thread's hold, or null. */
-    @Nullable
-    Hold mine(String resource) {
-        return holds.get(new Key(Thread.currentThread(), resource));
-    }
-
-    void set(String resource, Lease lease, int count) {
-        Key key = new Key(Thread.currentThread(), resource);
-        if (count == 0) {
-            holds.remove(key);
-        } else {
-            holds.put(key, new Hold(lease, count));
-            watch();
+    @Override
+    public synchronized void attach(Host first) {
+        if (NO_HOST.equals(host)) {
+            host = first;
         }
     }
 
-    /** One timer for all holds, so that a lock costs none of its own. */
-    private void watch() {
-        if (!watching.get() && watching.compareAndSet(false, true)) {
-            timers.after(checkPeriod.toNanos(), this::checkOwners);
+    public <T> Optional<T> use(LeaseRequest request, Work<T> work) throws Exception {
+        Optional<Entry> entered = enterOne(request.autoExtend(true), Hold.Need.CALL);
+        if (entered.isEmpty()) {
+            return Optional.empty();
+        }
+        try (Entry entry = entered.get()) {
+            return Optional.ofNullable(entry.run(work));
         }
     }
 
-    private void checkOwners() {
-        watching.set(false);
-        holds.forEach((key, hold) -> {
-            if (!key.thread().isAlive()) {
-                holds.remove(key);
-                abandon(key, hold.lease());
+    @Override
+    public List<Entry> enter(LeaseRequest request) throws InterruptedException {
+        List<Entry> entered = new ArrayList<>();
+        List<Resource> missing = new ArrayList<>();
+        try {
+            for (Resource resource : request.resources()) {
+                reenter(part(request, List.of(resource)), Hold.Need.CALL)
+                        .ifPresentOrElse(entered::add, () -> missing.add(resource));
+            }
+            if (!missing.isEmpty()) {
+                AtomicReference<String> holder = new AtomicReference<>();
+                Lease lease = await(part(request, missing), holder::set)
+                        .orElseThrow(() -> new LockTakenException(
+                                missing.stream().map(Resource::name).toList(), Optional.ofNullable(holder.get())));
+                entered.add(own(lease, Hold.Need.CALL));
+            }
+            return entered;
+        } catch (InterruptedException | RuntimeException | Error failure) {
+            entered.forEach(Entry::close);
+            throw failure;
+        }
+    }
+
+    private static LeaseRequest part(LeaseRequest all, List<Resource> resources) {
+        return new LeaseRequest(resources, all.ttl(), all.timeout(), all.retryCount(), all.autoExtend(), all.maxHold());
+    }
+
+    /** Enters one lease that has all the resources. */
+    Optional<Entry> enterOne(LeaseRequest request, Hold.Need need) throws InterruptedException {
+        Optional<Entry> again = reenter(request, need);
+        return again.isPresent() ? again : await(request, holder -> {}).map(lease -> own(lease, need));
+    }
+
+    /** The same for a request that does not wait, whether or not the thread is interrupted. */
+    Optional<Entry> tryEnterOne(LeaseRequest request, Hold.Need need) {
+        return reenter(request, need)
+                .or(() -> acquisitions.uninterruptibly(request).map(lease -> own(lease, need)));
+    }
+
+    private Optional<Entry> reenter(LeaseRequest request, Hold.Need need) {
+        if (request.resources().get(0).space() != Resource.Space.LOCK) {
+            return Optional.empty();
+        }
+        return mine(request)
+                .filter(Hold::isRunning)
+                .flatMap(hold -> entries.enter(hold, need))
+                .or(() -> host.lend(request).map(loan -> enterLoan(loan, request, need)))
+                .or(() -> keptAndIdle(request).flatMap(hold -> entries.enter(hold, need)));
+    }
+
+    private Entry enterLoan(Loan loan, LeaseRequest request, Hold.Need need) {
+        return mine(request)
+                .filter(hold -> hold.lease().equals(loan.lease()))
+                .flatMap(hold -> entries.enter(hold, need, loan.giveBack()))
+                .orElseGet(() -> {
+                    Hold hold = hold(loan.lease(), last -> loan.giveBack().run());
+                    hold.busyUntil(loan.idle());
+                    return entries.enter(hold, need).orElseThrow();
+                });
+    }
+
+    @Override
+    public Optional<Entry> borrow(LeaseRequest request) {
+        Optional<Hold> kept = keptAndIdle(request);
+        if (kept.isEmpty()) {
+            warnings.beforeWait(request, () -> holdsAny(request));
+            return Optional.empty();
+        }
+        CompletableFuture<?> returned = new CompletableFuture<>();
+        kept.get().busyUntil(returned);
+        return entries.enter(kept.get(), Hold.Need.BORROWER, () -> returned.complete(null));
+    }
+
+    private Optional<Hold> keptAndIdle(LeaseRequest request) {
+        return mine(request).filter(hold -> hold.isOnlyKept() && hold.awaitIdle(request.timeout()));
+    }
+
+    private Optional<Hold> mine(LeaseRequest request) {
+        return Optional.ofNullable(holds.get(Hold.Key.mine(request.resources().get(0))))
+                .filter(hold ->
+                        hold.lease().isValid() && resourcesOf(hold.lease()).containsAll(request.resources()));
+    }
+
+    private boolean holdsAny(LeaseRequest request) {
+        for (Resource resource : request.resources()) {
+            Hold.Key key = Hold.Key.mine(resource);
+            Hold hold = holds.get(key);
+            if ((hold != null && hold.lease().isValid()) || plainLeases.containsKey(key)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Optional<Lease> await(LeaseRequest request, Consumer<String> refusedBy) throws InterruptedException {
+        warnings.beforeWait(request, () -> holdsAny(request) || host.holds(request));
+        return acquisitions.interruptibly(request, refusedBy);
+    }
+
+    private Entry own(Lease lease, Hold.Need need) {
+        return entries.enter(hold(lease, last -> release(lease, last)), need).orElseThrow();
+    }
+
+    private void release(Lease lease, Hold.Need last) {
+        if (last == Hold.Need.COMMIT
+                && lease.loss().filter(Losses::isUnexpected).isPresent()) {
+            lease.releaseAsync(); // In an outage, a transaction would wait one node timeout for each of its locks.
+            return;
+        }
+        lease.close();
+        if (last == Hold.Need.CALL || last == Hold.Need.LOCK) {
+            warnings.atRelease(lease);
+        }
+    }
+
+    private Hold hold(Lease lease, Consumer<Hold.Need> end) {
+        List<Hold.Key> keys = keysOf(lease);
+        Hold hold = new Hold(lease, (ended, last) -> {
+            keys.forEach(key -> holds.remove(key, ended));
+            Executor mayBlock =
+                    last == Hold.Need.BORROWER ? acquisitions.callbacks().executor() : Runnable::run;
+            mayBlock.execute(() -> end.accept(last));
+        });
+        keys.forEach(key -> holds.put(key, hold));
+        return hold;
+    }
+
+    public Optional<Lease> acquire(LeaseRequest request) throws InterruptedException {
+        return await(request, holder -> {}).map(this::watchLock);
+    }
+
+    public Optional<Lease> tryAcquire(LeaseRequest request) {
+        return acquisitions.uninterruptibly(request).map(this::watchLock);
+    }
+
+    private Lease watchLock(Lease lease) {
+        if (lease instanceof HeldLease held && held.space() == Resource.Space.LOCK) {
+            Thread owner = Thread.currentThread();
+            Runnable forget = notePlain(lease);
+            held.state().onEnd(loss -> {
+                forget.run();
+                if (Losses.RELEASED.equals(loss) && owner.equals(Thread.currentThread())) {
+                    Guard.run(() -> warnings.atRelease(lease), "The transaction around {} could not be checked", lease);
+                }
+            });
+        }
+        return lease;
+    }
+
+    /** Returns what forgets the lease again. */
+    private Runnable notePlain(Lease lease) {
+        List<Hold.Key> keys = keysOf(lease);
+        keys.forEach(key -> plainLeases.put(key, lease));
+        return () -> keys.forEach(key -> plainLeases.remove(key, lease));
+    }
+
+    @Override
+    public Entry track(Lease lease) {
+        Hold hold = new Hold(lease, (ended, last) -> {
+            if (resourcesOf(lease).get(0).space() == Resource.Space.ONCE) {
+                warnings.atEndOfKey(lease);
             }
         });
-        if (!holds.isEmpty()) {
-            watch();
-        }
+        return entries.enter(hold, Hold.Need.CALL, notePlain(lease)).orElseThrow();
     }
 
-    /** Does not release, because the thread's work may be half done, as after a crash. */
-    private static void abandon(Key key, Lease lease) {
-        if (lease.isValid()) {
-            LOG.warn(
-                    "Thread '{}' ended without unlocking {}. The engine no longer extends the lock; it is free in {} ms.",
-                    key.thread().getName(),
-                    Resource.lock(key.resource()),
-                    lease.remaining().toMillis());
-            lease.abandon();
+    @Override
+    public void drain(Duration timeout) {
+        entries.drain(timeout);
+    }
+
+    private static List<Hold.Key> keysOf(Lease lease) {
+        List<Hold.Key> keys = new ArrayList<>(1);
+        resourcesOf(lease).forEach(resource -> keys.add(Hold.Key.mine(resource)));
+        return keys;
+    }
+
+    private static List<Resource> resourcesOf(Lease lease) {
+        if (lease instanceof HeldLease held) {
+            return held.state().request().resources();
         }
+        throw new IllegalArgumentException(
+                "lease must come from the engine, but is a " + lease.getClass().getName());
     }
 }

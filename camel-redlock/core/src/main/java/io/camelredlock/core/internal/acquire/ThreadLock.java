@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Lease;
+import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.ThreadLocks;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.function.Function;
 
 /**
  * A resource as a re-entrant {@link Lock}. Re-entry keeps the lease and its fencing token (S-F4).
@@ -24,17 +24,15 @@ import java.util.function.Function;
 public final class ThreadLock implements Lock {
 
     private final Redlock redlock;
-    private final Function<LeaseRequest, Optional<Lease>> once;
-    private final String resource;
+    private final Resource resource;
     private final ThreadHolds holds;
+    private final LockOwners owners;
 
-    /** {@code once} tries once, whether or not the thread is interrupted. */
-    public ThreadLock(
-            Redlock redlock, Function<LeaseRequest, Optional<Lease>> once, String resource, ThreadHolds holds) {
+    public ThreadLock(Redlock redlock, String resource, ThreadHolds holds, LockOwners owners) {
         this.redlock = redlock;
-        this.once = once;
-        this.resource = Resource.lock(resource).name();
+        this.resource = Resource.lock(resource);
         this.holds = holds;
+        this.owners = owners;
     }
 
     @Override
@@ -62,7 +60,8 @@ public final class ThreadLock implements Lock {
 
     @Override
     public boolean tryLock() {
-        return isReentered() || keep(once.apply(request(Duration.ZERO)));
+        throwIfLost();
+        return keep(holds.tryEnterOne(request(Duration.ZERO), Hold.Need.LOCK));
     }
 
     @Override
@@ -71,45 +70,32 @@ public final class ThreadLock implements Lock {
     }
 
     private boolean tryLock(Duration timeout) throws InterruptedException {
-        return isReentered() || keep(redlock.acquire(request(timeout)));
+        throwIfLost();
+        return keep(holds.enterOne(request(timeout), Hold.Need.LOCK));
     }
 
     private LeaseRequest request(Duration timeout) {
-        return redlock.request(resource)
+        return redlock.request(resource.name())
                 .timeout(timeout)
                 .retryCount(RedlockOptions.UNLIMITED)
                 .autoExtend(true);
     }
 
-    private boolean isReentered() {
-        ThreadHolds.Hold mine = holds.mine(resource);
-        if (mine == null) {
-            return false;
-        }
-        mine.lease().loss().ifPresent(loss -> {
-            throw new LeaseLostException(mine.lease().resources(), loss);
-        });
-        holds.set(resource, mine.lease(), mine.count() + 1);
-        return true;
+    private void throwIfLost() {
+        owners.latest(resource).ifPresent(mine -> AbortSignal.of(mine.lease()).throwIfAborted());
     }
 
-    private boolean keep(Optional<Lease> acquired) {
-        acquired.ifPresent(lease -> holds.set(resource, lease, 1));
-        return acquired.isPresent();
+    private boolean keep(Optional<ThreadLocks.Entry> entered) {
+        entered.ifPresent(entry -> owners.add(resource, entry));
+        return entered.isPresent();
     }
 
     @Override
     public void unlock() {
-        ThreadHolds.Hold mine = holds.mine(resource);
-        if (mine == null) {
-            throw new IllegalMonitorStateException(Resource.lock(resource) + " is not locked by this thread");
-        }
-        holds.set(resource, mine.lease(), mine.count() - 1);
-        if (mine.count() > 1) {
-            return;
-        }
-        Optional<Loss> loss = mine.lease().loss();
-        mine.lease().close();
+        ThreadLocks.Entry mine = owners.latest(resource)
+                .orElseThrow(() -> new IllegalMonitorStateException(resource + " is not locked by this thread"));
+        Optional<Loss> loss = owners.remove(resource, mine) ? mine.lease().loss() : Optional.empty();
+        mine.close();
         loss.ifPresent(why -> {
             throw new LeaseLostException(mine.lease().resources(), why);
         });

@@ -15,7 +15,7 @@ public final class Losses {
     public static final Loss ABANDONED = of(Loss.Reason.RELEASED, "abandoned: its keys expire by themselves");
 
     public static final Loss CLOSED = of(Loss.Reason.CLOSED, "the engine was closed");
-    static final Loss RELEASED = of(Loss.Reason.RELEASED, "");
+    public static final Loss RELEASED = of(Loss.Reason.RELEASED, "");
     static final Loss HANDED_OVER = of(Loss.Reason.HANDED_OVER, "");
 
     private Losses() {}

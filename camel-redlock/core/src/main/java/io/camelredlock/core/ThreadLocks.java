@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Knows which locks each thread holds, so that {@link Redlock#use}, {@link Redlock#lock} and the locks of a framework re-enter
+ * each other. Applications need not call it, and must not implement it. Thread-safe.
+ */
+public interface ThreadLocks {
+
+    /** One reason why a lease is still needed. The lease ends with its last entry. */
+    interface Entry extends AutoCloseable {
+
+        /** Returns the lease, which may have more resources than the caller asked for. */
+        Lease lease();
+
+        /**
+         * Runs the work. Its signal also fires at {@link ThreadLocks#drain}.
+         *
+         * @throws LeaseLostException if the lease was lost before the work returned, or if the work has seen its signal fire
+         */
+        <T> T run(Work<T> work) throws Exception;
+
+        /** Returns a further entry, which keeps the lease for a transaction after this one has closed. */
+        Entry keep();
+
+        /** Any thread may call this, any number of times. */
+        @Override
+        void close();
+    }
+
+    /** A framework that has locks and transactions of its own. It answers for the calling thread. */
+    interface Host {
+
+        /** Returns whether a transaction that may write has yet to commit. */
+        boolean isInTransaction();
+
+        /** Lends a lease that has all the resources. It may wait for the request's timeout. */
+        default Optional<Loan> lend(LeaseRequest request) {
+            return Optional.empty();
+        }
+
+        /** Returns whether a lease on one of the resources lasts for as long as the thread waits. */
+        default boolean holds(LeaseRequest request) {
+            return false;
+        }
+    }
+
+    /**
+     * A lease that its host does not release before it is given back.
+     *
+     * @param lease the lease
+     * @param idle completes when the host's own work under the lease has ended
+     * @param giveBack runs once, on a thread that may block
+     */
+    record Loan(Lease lease, CompletionStage<?> idle, Runnable giveBack) {}
+
+    /** Sets the host, unless the engine has one. */
+    void attach(Host host);
+
+    /**
+     * Re-enters the resources that this thread holds, and acquires all of the others or none.
+     *
+     * @return entries that together have all the resources
+     * @throws LockTakenException if somebody else still holds one of them
+     * @throws RedlockException as {@link Redlock#acquire} does
+     */
+    List<Entry> enter(LeaseRequest request) throws InterruptedException;
+
+    /**
+     * Enters a lease that this thread only {@linkplain Entry#keep keeps}, for work that may leave the thread. Later calls wait
+     * until that entry closes, which never blocks.
+     */
+    Optional<Entry> borrow(LeaseRequest request);
+
+    /** Lets {@link #drain} wait for the work under a lease that nobody re-enters. The caller releases the lease. */
+    Entry track(Lease lease);
+
+    /**
+     * Prepares {@link Redlock#close}: refuses new calls, fires the signals of running ones, and waits for them. The leases of
+     * calls that outlast the timeout, and those of {@link Redlock#lock}, are left to expire.
+     */
+    void drain(Duration timeout);
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.acquire;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.internal.concurrent.Waiting;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+
+/** A lease that one thread holds, and the entries that still need it. Thread-safe. */
+final class Hold {
+
+    /** A resource as one thread holds it. */
+    record Key(Thread thread, Resource resource) {
+        static Key mine(Resource resource) {
+            return new Key(Thread.currentThread(), resource);
+        }
+    }
+
+    /** Why an entry needs the lease. */
+    enum Need {
+        /** A call runs on the thread. */
+        CALL,
+        /** The thread has yet to call {@code unlock}. */
+        LOCK,
+        /** A transaction of the thread has yet to end. */
+        COMMIT,
+        /** Work that may leave the thread has borrowed the lease. */
+        BORROWER
+    }
+
+    private final Thread thread = Thread.currentThread();
+    private final Lease lease;
+    private final BiConsumer<Hold, Need> end;
+
+    private final Map<Need, Integer> entries = new EnumMap<>(Need.class);
+
+    private boolean ended;
+
+    private volatile CompletableFuture<?> idle = CompletableFuture.completedFuture(null);
+
+    /** {@code end} runs after the last entry, and learns its kind. */
+    Hold(Lease lease, BiConsumer<Hold, Need> end) {
+        this.lease = lease;
+        this.end = end;
+    }
+
+    Thread thread() {
+        return thread;
+    }
+
+    Lease lease() {
+        return lease;
+    }
+
+    /** Returns false if another thread has just closed the last entry. */
+    synchronized boolean enter(Need need) {
+        if (!ended) {
+            entries.merge(need, 1, Integer::sum);
+        }
+        return !ended;
+    }
+
+    void leave(Need need) {
+        if (wasLast(need)) {
+            end.accept(this, need);
+        }
+    }
+
+    private synchronized boolean wasLast(Need need) {
+        entries.computeIfPresent(need, (same, count) -> count == 1 ? null : count - 1);
+        ended = entries.isEmpty();
+        return ended;
+    }
+
+    synchronized boolean isRunning() {
+        return entries.containsKey(Need.CALL) || entries.containsKey(Need.LOCK);
+    }
+
+    synchronized boolean isOnlyKept() {
+        return entries.containsKey(Need.COMMIT) && !isRunning();
+    }
+
+    /** Records that other work runs under the lease, perhaps on another thread. */
+    void busyUntil(CompletionStage<?> endOfWork) {
+        idle = endOfWork.toCompletableFuture();
+    }
+
+    /** Waits for that work here, because Redis would grant the lock only after the commit. */
+    boolean awaitIdle(Duration timeout) {
+        if (!idle.isDone() && !timeout.isZero()) {
+            CompletableFuture<?> lost = new CompletableFuture<>();
+            lease.addListener((same, loss) -> lost.complete(null));
+            Waiting.atMost(timeout, CompletableFuture.anyOf(idle, lost));
+        }
+        return idle.isDone() && lease.isValid();
+    }
+}

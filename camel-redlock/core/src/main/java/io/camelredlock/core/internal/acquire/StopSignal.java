@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.acquire;
+
+import io.camelredlock.core.AbortSignal;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.Loss;
+import io.camelredlock.core.internal.concurrent.Guard;
+import io.camelredlock.core.internal.lease.Losses;
+import io.camelredlock.core.internal.listener.UserCallbacks;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The signal of one call. It also fires when the application stops, while the lease still protects the work. Thread-safe. */
+final class StopSignal implements AbortSignal {
+
+    private static final Loss STOPPING = Losses.of(Loss.Reason.CLOSED, "the application is stopping");
+
+    private final Lease lease;
+    private final UserCallbacks callbacks;
+    private final CompletableFuture<?> stop = new CompletableFuture<>();
+    private volatile boolean stopWasSeen;
+
+    StopSignal(Lease lease, UserCallbacks callbacks) {
+        this.lease = lease;
+        this.callbacks = callbacks;
+    }
+
+    void fire() {
+        stop.complete(null);
+    }
+
+    /** Work that has not noticed the stop has run to its end, so its result stands. */
+    void throwIfCutShort() {
+        if (stopWasSeen || !lease.isValid()) {
+            throwIfAborted();
+        }
+    }
+
+    @Override
+    public boolean isAborted() {
+        return cause().isPresent();
+    }
+
+    @Override
+    public Optional<Loss> cause() {
+        if (!stop.isDone()) {
+            return lease.loss();
+        }
+        stopWasSeen = true;
+        return Optional.of(lease.loss().orElse(STOPPING));
+    }
+
+    @Override
+    public void throwIfAborted() {
+        cause().ifPresent(loss -> {
+            throw new LeaseLostException(lease.resources(), loss);
+        });
+    }
+
+    @Override
+    public void onAbort(Runnable action) {
+        AtomicBoolean ran = new AtomicBoolean();
+        Runnable once = () -> {
+            if (ran.compareAndSet(false, true)) {
+                action.run();
+            }
+        };
+        lease.addListener((lost, loss) -> once.run());
+        Guard.whenDone(stop, (fired, never) -> {
+            stopWasSeen = true;
+            callbacks.newQueue(lease).add(once);
+        });
+    }
+}
