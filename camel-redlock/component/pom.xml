@@ -120,6 +120,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-kamelet</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.jboss.narayana.jta</groupId>
       <artifactId>narayana-jta</artifactId>
       <scope>test</scope>
@@ -210,11 +215,6 @@
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-resilience4j</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.camel</groupId>
-      <artifactId>camel-kamelet</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Transports for hand-over strings. -->

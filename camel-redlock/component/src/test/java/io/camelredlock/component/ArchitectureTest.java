@@ -45,8 +45,8 @@ final class ArchitectureTest {
     static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
             "io.camelredlock.component",
             List.of(
-                    "options", "engine", "routes", "balance", "monitor", "cluster", "work", "outage", "steps", "lock",
-                    "tick", "key"));
+                    "options", "engine", "routes", "outline", "balance", "monitor", "cluster", "work", "outage",
+                    "steps", "lock", "tick", "key"));
 
     @ArchTest
     static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();

@@ -1,25 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
-import java.util.ArrayList;
+import io.camelredlock.component.internal.outline.Definitions;
+import io.camelredlock.component.internal.outline.Step;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.camel.ErrorHandlerFactory;
-import org.apache.camel.NamedNode;
-import org.apache.camel.Route;
+import org.apache.camel.CamelContext;
 import org.apache.camel.model.CatchDefinition;
 import org.apache.camel.model.OnExceptionDefinition;
-import org.apache.camel.model.ProcessorDefinition;
-import org.apache.camel.model.RouteDefinition;
-import org.apache.camel.model.TryDefinition;
 import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
-import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
 
 /** Finds the error handlers of a route that would hide the failures of an outage from its consumer. */
-record Catchers(CalledRoutes model) {
+record Catchers(CamelContext context, List<Step> steps) {
 
     private static final String OURS = "(RedlockException.class, LeadershipLostException.class)";
     private static final String PASS_ON = ". Add onException" + OURS + ".handled(false) with a step, such as a log";
@@ -36,26 +32,27 @@ record Catchers(CalledRoutes model) {
      *
      * @param exposed the steps that can fail with it
      */
-    List<Catcher> of(Class<?> failure, List<NamedNode> steps, List<NamedNode> exposed) {
-        List<Catcher> found = new ArrayList<>();
-        for (NamedNode step : steps) {
-            boolean catches = step instanceof RouteDefinition || step instanceof TryDefinition;
-            if (catches && !Collections.disjoint(model.from(step), exposed)) {
-                (step instanceof RouteDefinition route ? ofRoute(route, failure) : ofTry((TryDefinition) step, failure))
-                        .ifPresent(found::add);
-            }
-        }
-        return found;
+    List<Catcher> of(Class<?> failure, List<Step> exposed) {
+        Set<Step> failing = Set.copyOf(exposed);
+        return steps.stream()
+                .filter(step -> step.is("route", "doTry"))
+                .flatMap(step -> (step.is("route") ? ofRoute(step, failure) : ofTry(step, failure))
+                        .filter(found -> !Collections.disjoint(failing, step.reach())).stream())
+                .toList();
     }
 
     /** The first clause that fits gets the failure. */
-    private Optional<Catcher> ofTry(TryDefinition block, Class<?> failure) {
-        for (CatchDefinition clause : block.getCatchClauses()) {
-            Optional<String> type =
-                    typesOf(failure).filter(namesOf(clause)::contains).findFirst();
-            if (type.isPresent() && clause.getOnWhen() == null) {
-                return catcher(
-                        clause, type.get(), "its doCatch takes the item. Put doCatch" + OURS + ".rollback() before it");
+    private static Optional<Catcher> ofTry(Step block, Class<?> failure) {
+        for (Step step : block.children) {
+            if (step.definition instanceof CatchDefinition clause && clause.getOnWhen() == null) {
+                Optional<String> type =
+                        typesOf(failure).filter(namesOf(clause)::contains).findFirst();
+                if (type.isPresent()) {
+                    return catcher(
+                            step,
+                            type.get(),
+                            "its doCatch takes the item. Put doCatch" + OURS + ".rollback() before it");
+                }
             }
         }
         return Optional.empty();
@@ -69,18 +66,21 @@ record Catchers(CalledRoutes model) {
     }
 
     /** The clause with the nearest type gets the failure. Without steps, it leaves it to the dead letter channel. */
-    private Optional<Catcher> ofRoute(RouteDefinition route, Class<?> failure) {
-        Optional<Catcher> deadLetters = hasDeadLetters(route)
+    private Optional<Catcher> ofRoute(Step route, Class<?> failure) {
+        Object handler = route.bean != null
+                ? route.bean
+                : context.getCamelContextExtension().getErrorHandlerFactory();
+        Optional<Catcher> deadLetters = handler instanceof DeadLetterChannelDefinition
                 ? Optional.of(new Catcher(false, "its dead letter channel takes the item" + PASS_ON))
                 : Optional.empty();
         for (String type : typesOf(failure).toList()) {
-            for (ProcessorDefinition<?> step : route.getOutputs()) {
-                if (step instanceof OnExceptionDefinition clause
+            for (Step step : route.children) {
+                if (step.definition instanceof OnExceptionDefinition clause
                         && clause.getOnWhen() == null
                         && clause.getExceptions().contains(type)) {
                     return ends(clause, deadLetters.isPresent())
-                            ? catcher(clause, type, "its onException for " + type + " takes the item" + PASS_ON)
-                            : deadLetters.filter(channel -> clause.getOutputs().isEmpty());
+                            ? catcher(step, type, "its onException for " + type + " takes the item" + PASS_ON)
+                            : deadLetters.filter(channel -> step.children.isEmpty());
                 }
             }
         }
@@ -95,30 +95,18 @@ record Catchers(CalledRoutes model) {
         return (handled == null ? byDefault : mayHold(handled)) || (continued != null && mayHold(continued));
     }
 
-    /** A predicate cannot be asked without an exchange, but a constant prints its value. */
+    /** A predicate cannot be asked without an exchange, so all but Camel's own forms of false may hold. */
     private static boolean mayHold(Object predicate) {
-        return !predicate.toString().matches("(constant|simple)?[({]?false[)}]?");
+        Object never = new OnExceptionDefinition().handled(false).getHandledPolicy(); // shows its value only as text
+        return !(never.getClass().isInstance(predicate) && never.toString().equals(predicate.toString()))
+                && Definitions.textOf(predicate)
+                        .filter(text -> text.strip().equalsIgnoreCase("false"))
+                        .isEmpty();
     }
 
-    private static Optional<Catcher> catcher(ProcessorDefinition<?> clause, String type, String advice) {
-        boolean failsAgain = clause.getOutputs().stream()
-                .anyMatch(step -> step.getShortName().matches("rollback|throwException"));
+    private static Optional<Catcher> catcher(Step clause, String type, String advice) {
+        boolean failsAgain = clause.children.stream().anyMatch(step -> step.is("rollback", "throwException"));
         return failsAgain ? Optional.empty() : Optional.of(new Catcher(type.startsWith("io.camelredlock."), advice));
-    }
-
-    private boolean hasDeadLetters(RouteDefinition definition) {
-        Route route = model.route();
-        // A transacted step replaces the factory of the running route.
-        ErrorHandlerFactory running =
-                route.getRouteId().equals(definition.getId()) ? route.getErrorHandlerFactory() : null;
-        Object factory = running != null ? running : definition.getErrorHandlerFactory();
-        if (factory instanceof RefErrorHandlerDefinition named) {
-            Object bean = model.bean(null, named.getRef());
-            factory = bean != null
-                    ? bean
-                    : route.getCamelContext().getCamelContextExtension().getErrorHandlerFactory();
-        }
-        return factory instanceof DeadLetterChannelDefinition;
     }
 
     private static Stream<String> typesOf(Class<?> failure) {

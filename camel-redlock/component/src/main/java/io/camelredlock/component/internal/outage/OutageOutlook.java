@@ -4,18 +4,22 @@ package io.camelredlock.component.internal.outage;
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.Definitions;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.Step;
 import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.TakeoverPendingException;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
-import org.apache.camel.NamedNode;
-import org.apache.camel.model.TransactedDefinition;
+import org.apache.camel.Route;
+import org.apache.camel.model.AggregationStrategyAwareDefinition;
 
 /**
  * What an outage would do to the items of one route.
@@ -40,57 +44,54 @@ record OutageOutlook(
         boolean holdsTransaction,
         List<String> holdingComponents) {
 
-    static OutageOutlook of(CalledRoutes model, ConsumerProfile source, boolean isLed) {
-        Catchers catchers = new Catchers(model);
-        List<NamedNode> steps = model.steps();
-        List<NamedNode> locks =
-                steps.stream().filter(step -> model.asLock(step).isPresent()).toList();
-        List<NamedNode> underLease =
-                steps.stream().dropWhile(step -> !model.takesLease(step)).toList();
-        List<Catchers.Catcher> ofLease = catchers.of(LeaseLostException.class, steps, underLease);
-        List<Catchers.Catcher> ofTerm = isLed ? catchers.of(LeadershipLostException.class, steps, steps) : List.of();
+    static OutageOutlook of(RouteOutline outline, ConsumerProfile source, boolean isLed) {
+        Route route = outline.route();
+        List<Step> underLease = outline.underLease();
+        List<Step> steps = isLed || !underLease.isEmpty() ? outline.root().reach() : List.of();
+        List<Step> locks = outline.locks();
+        Catchers catchers = new Catchers(route.getCamelContext(), steps);
+        List<Catchers.Catcher> ofLease = catchers.of(LeaseLostException.class, underLease);
+        List<Catchers.Catcher> ofTerm = isLed ? catchers.of(LeadershipLostException.class, steps) : List.of();
         boolean reachesConsumer = !locks.isEmpty()
-                && steps.stream().noneMatch(model::detachesLock)
-                && catchers.of(QuorumUnreachableException.class, steps, locks).isEmpty()
-                && catchers.of(TakeoverPendingException.class, steps, locks).isEmpty();
+                && steps.stream().noneMatch(OutageOutlook::detachesLock)
+                && catchers.of(QuorumUnreachableException.class, locks).isEmpty()
+                && catchers.of(TakeoverPendingException.class, locks).isEmpty();
         // A former leader finishes the item of a paused consumer, but a lost lease and the leadership policy fail it.
-        boolean failsWhilePaused = !underLease.isEmpty() || Leadership.hasPolicy(model.route());
+        boolean failsWhilePaused = !underLease.isEmpty() || Leadership.hasPolicy(route);
         return new OutageOutlook(
                 source,
-                isLed || !underLease.isEmpty() ? warnings(source, isLed, failsWhilePaused, ofLease, ofTerm) : List.of(),
+                steps.isEmpty() ? List.of() : warnings(source, isLed, failsWhilePaused, ofLease, ofTerm),
                 reachesConsumer
                         && source.has(Trait.REDELIVERS)
                         && source.lossWhilePaused().isEmpty(),
                 isLed && ofTerm.isEmpty() && source.has(Trait.REDELIVERS),
-                ofConsumer(model.route().getEndpoint()),
+                ofConsumer(route.getEndpoint()),
                 ofDelivery(source, !locks.isEmpty(), reachesConsumer),
-                transactionsAround(locks, model)
-                        .map(step ->
-                                TransactionLimits.ofStep(step, model.route().getCamelContext()))
+                transactionsAround(steps, lock -> true)
+                        .map(step -> TransactionLimits.ofStep(step, route.getCamelContext()))
                         .reduce(Limit.HOUR, Limit::orShorter),
-                holdsTransaction(model, source),
+                source.has(Trait.OPENS_DATABASE)
+                        || transactionsAround(steps, Step.Lock::holdsBack)
+                                .anyMatch(step -> !TransactionLimits.isOfBroker(step, route)),
                 locks.stream()
-                        .flatMap(step -> model.asLock(step).stream())
-                        .filter(CalledRoutes.LockStep::holdsBack)
-                        .map(CalledRoutes.LockStep::component)
+                        .flatMap(step -> step.locks.stream())
+                        .filter(Step.Lock::holdsBack)
+                        .map(Step.Lock::component)
                         .distinct()
                         .toList());
     }
 
-    private static Stream<TransactedDefinition> transactionsAround(List<NamedNode> locks, CalledRoutes model) {
-        return model.steps().stream()
-                .filter(step -> step instanceof TransactedDefinition && !Collections.disjoint(model.from(step), locks))
-                .map(TransactedDefinition.class::cast);
+    /** Whether an exchange below the step may wait for a lock and fail without its consumer learning of it. */
+    private static boolean detachesLock(Step step) {
+        boolean hasStrategy = step.definition instanceof AggregationStrategyAwareDefinition<?> parts
+                && (parts.getAggregationStrategyBean() != null || parts.getAggregationStrategyRef() != null);
+        return (hasStrategy || step.is("wireTap", "aggregate", "resequence", "onCompletion", "circuitBreaker"))
+                && step.reaches(lock -> true);
     }
 
-    private static boolean holdsTransaction(CalledRoutes model, ConsumerProfile source) {
-        List<NamedNode> holding = model.steps().stream()
-                .filter(step -> model.asLock(step)
-                        .filter(CalledRoutes.LockStep::holdsBack)
-                        .isPresent())
-                .toList();
-        return source.has(Trait.OPENS_DATABASE)
-                || transactionsAround(holding, model).findAny().isPresent();
+    private static Stream<Step> transactionsAround(List<Step> steps, Predicate<Step.Lock> lock) {
+        return steps.stream()
+                .filter(step -> Definitions.isTransaction(step.definition, step.bean) && step.reaches(lock));
     }
 
     private static Limit ofConsumer(Endpoint from) {
@@ -110,6 +111,28 @@ record OutageOutlook(
     /** Whether an exchange that is held back must block its consumer, because copies of its item would pile up. */
     boolean keepsThread() {
         return consumer.has(Trait.RECEIVES_COPIES) && ofDelivery.equals(Limit.HOUR);
+    }
+
+    Limit limit() {
+        return ofConsumer.orShorter(ofDelivery).orShorter(ofTransactions);
+    }
+
+    /** Says what it costs this route to hold its exchanges back. */
+    List<String> costsOfWaiting(Duration takeoverWait) {
+        List<String> costs = new ArrayList<>();
+        if (holdsTransaction) {
+            costs.add("waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"
+                    + " its database connection, so the pool can run empty. Lock first, and then call a direct: route"
+                    + " that begins the transaction with transacted()");
+        }
+        long wait = takeoverWait.toMillis();
+        if (limit().time().toMillis() < wait) {
+            costs.add("can hold an exchange back for only " + limit().time().toMillis() + " ms, because of "
+                    + limit().cause()
+                    + ". After a fail-over of Redis, locks wait for " + wait + " ms, so good exchanges would fail."
+                    + " Raise that time-out to more than " + wait * 5 / 4 + " ms, or lower maxTtl and addressLag");
+        }
+        return costs;
     }
 
     /** The exchanges of other routes stay untouched. */

@@ -4,8 +4,9 @@ package io.camelredlock.component.internal.outage;
 import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.RouteOutlines;
 import io.camelredlock.component.internal.routes.RouteStop;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,21 +24,24 @@ public final class SourceRoutes extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceRoutes.class);
 
+    private final RouteOutlines outlines;
     private final Map<String, SourceRoute> byId = new ConcurrentHashMap<>();
     private final Map<Object, HoldBack> byComponent = new ConcurrentHashMap<>();
 
-    private SourceRoutes() {}
+    private SourceRoutes(RouteOutlines outlines) {
+        this.outlines = outlines;
+    }
 
     /** Knows the routes that start after the first call. */
     public static SourceRoutes of(CamelContext context) {
         SourceRoutes known = context.getCamelContextExtension().getContextPlugin(SourceRoutes.class);
-        return known != null ? known : addTo(context);
+        return known != null ? known : addTo(context, RouteOutlines.of(context));
     }
 
-    private static synchronized SourceRoutes addTo(CamelContext context) {
+    private static synchronized SourceRoutes addTo(CamelContext context, RouteOutlines outlines) {
         SourceRoutes known = context.getCamelContextExtension().getContextPlugin(SourceRoutes.class);
         if (known == null) {
-            known = new SourceRoutes();
+            known = new SourceRoutes(outlines);
             context.getCamelContextExtension().addContextPlugin(SourceRoutes.class, known);
             context.addLifecycleStrategy(known);
         }
@@ -61,19 +65,20 @@ public final class SourceRoutes extends LifecycleStrategySupport {
             SourceRoute known = byId.get(route.getRouteId());
             if (known == null || !known.isOf(route)) {
                 byId.remove(route.getRouteId());
-                examine(route);
+                outlines.find(route).ifPresent(this::examine);
             }
         }
     }
 
-    private void examine(Route route) {
+    private void examine(RouteOutline outline) {
+        Route route = outline.route();
         try {
             ConsumerProfile source = ConsumerTable.profileOf(route.getEndpoint());
             if (!source.has(Trait.CAN_WAIT) && source.loss().isEmpty()) {
                 return;
             }
             boolean isLed = Leadership.governs(route);
-            OutageOutlook outlook = OutageOutlook.of(new CalledRoutes(route, byComponent.keySet()), source, isLed);
+            OutageOutlook outlook = OutageOutlook.of(outline, source, isLed);
             String cause = isLed ? "its leadership has ended" : "it has lost its lease or got none in time";
             for (String warning : outlook.warnings()) {
                 LOG.warn(
@@ -85,7 +90,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
             if (source.has(Trait.CAN_WAIT)) {
                 SourceRoute examined = new SourceRoute(route, outlook);
                 byId.put(route.getRouteId(), examined);
-                outlook.holdingComponents().forEach(component -> prepare(route, examined, component));
+                outlook.holdingComponents().forEach(component -> prepare(outline, examined, component));
             }
         } catch (RuntimeException | LinkageError unreadable) {
             LOG.warn(
@@ -96,34 +101,15 @@ public final class SourceRoutes extends LifecycleStrategySupport {
     }
 
     /** Gives a route that has a time-out its clock, and warns of what holding back would cost it. */
-    private void prepare(Route route, SourceRoute examined, String component) {
+    private void prepare(RouteOutline outline, SourceRoute examined, String component) {
         OutageOutlook outlook = examined.outlook();
-        Limit limit = outlook.ofConsumer().orShorter(outlook.ofDelivery()).orShorter(outlook.ofTransactions());
-        if (limit.equals(Limit.HOUR) && !outlook.holdsTransaction()) {
+        if (outlook.limit().equals(Limit.HOUR) && !outlook.holdsTransaction()) {
             return;
         }
-        HoldBack holdBack = byComponent.get(route.getCamelContext().getComponent(component));
-        if (holdBack == null || !holdBack.isWanted()) {
-            return;
-        }
-        if (outlook.holdsTransaction()) {
-            LOG.warn(
-                    "Route '{}' waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"
-                            + " its database connection, so the pool can run empty. Lock first, and then call a direct: route"
-                            + " that begins the transaction with transacted()",
-                    route.getRouteId());
-        }
-        examined.origins().use(holdBack.ticker());
-        Duration wait = holdBack.takeoverWait();
-        if (limit.time().compareTo(wait) < 0) {
-            LOG.warn(
-                    "Route '{}' can hold an exchange back for only {} ms, because of {}. After a fail-over of Redis, locks"
-                            + " wait for {} ms, so good exchanges would fail. Raise that time-out to more than {} ms, or lower maxTtl and addressLag",
-                    route.getRouteId(),
-                    limit.time().toMillis(),
-                    limit.cause(),
-                    wait.toMillis(),
-                    wait.toMillis() * 5 / 4);
+        HoldBack holdBack = byComponent.get(outline.route().getCamelContext().getComponent(component));
+        if (holdBack != null && holdBack.isWanted()) {
+            examined.origins().use(holdBack.ticker());
+            outline.warn(LOG, outlook.costsOfWaiting(holdBack.takeoverWait()));
         }
     }
 

@@ -2,20 +2,22 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.internal.options.Durations;
+import io.camelredlock.component.internal.outline.Step;
+import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.routes.Libraries;
 import io.camelredlock.core.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.camel.CamelContext;
-import org.apache.camel.model.TransactedDefinition;
+import org.apache.camel.Route;
 import org.apache.camel.spi.Registry;
-import org.apache.camel.spi.TransactedPolicy;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.ResourceHolderSupport;
+import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -35,15 +37,19 @@ final class TransactionLimits {
 
     private TransactionLimits() {}
 
-    /** Looks for the policy of the step in the order in which Camel does. */
-    static Limit ofStep(TransactedDefinition step, CamelContext context) {
-        Registry beans = context.getRegistry();
-        Object policy = Optional.<Object>ofNullable(step.getPolicy())
-                .or(() -> Optional.ofNullable(step.getRef()).map(beans::lookupByName))
-                .or(() -> Optional.ofNullable(beans.findSingleByType(TransactedPolicy.class)))
-                .or(() -> Optional.ofNullable(beans.lookupByName(TransactedDefinition.PROPAGATION_REQUIRED)))
-                .orElse(null);
-        return of(policy == null && HAS_SPRING ? Spring.managerIn(beans) : policy, context);
+    static Limit ofStep(Step transacted, CamelContext context) {
+        return of(policyOrManagerOf(transacted, context), context);
+    }
+
+    /** Whether the step's transaction covers only the broker from which the route consumes. */
+    static boolean isOfBroker(Step transacted, Route route) {
+        Object given = policyOrManagerOf(transacted, route.getCamelContext());
+        Object broker = Endpoints.option(route.getEndpoint(), "connectionFactory");
+        return HAS_CAMEL_SPRING && given != null && Spring.manages(CamelSpring.unwrap(given), broker);
+    }
+
+    private static @Nullable Object policyOrManagerOf(Step transacted, CamelContext context) {
+        return transacted.bean == null && HAS_SPRING ? Spring.managerIn(context.getRegistry()) : transacted.bean;
     }
 
     /** Whatever is not known to be Spring's counts as JTA, which has the shorter limit. */
@@ -75,6 +81,12 @@ final class TransactionLimits {
 
         static @Nullable Object managerIn(Registry beans) {
             return beans.findSingleByType(PlatformTransactionManager.class);
+        }
+
+        static boolean manages(Object given, @Nullable Object resource) {
+            Object manager = given instanceof TransactionTemplate template ? template.getTransactionManager() : given;
+            return manager instanceof ResourceTransactionManager local
+                    && local.getResourceFactory().equals(resource);
         }
 
         static Optional<Limit> of(@Nullable Object given) {

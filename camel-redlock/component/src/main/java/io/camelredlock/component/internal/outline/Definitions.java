@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import java.util.Optional;
+import org.apache.camel.CamelContext;
+import org.apache.camel.ErrorHandlerFactory;
+import org.apache.camel.NamedNode;
+import org.apache.camel.NoSuchBeanException;
+import org.apache.camel.builder.ExpressionClause;
+import org.apache.camel.builder.ValueBuilder;
+import org.apache.camel.model.IdempotentConsumerDefinition;
+import org.apache.camel.model.PolicyDefinition;
+import org.apache.camel.model.TransactedDefinition;
+import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
+import org.apache.camel.model.language.ConstantExpression;
+import org.apache.camel.model.language.ExpressionDefinition;
+import org.apache.camel.model.language.SimpleExpression;
+import org.apache.camel.spi.TransactedPolicy;
+import org.apache.camel.support.EndpointHelper;
+import org.apache.camel.util.ObjectHelper;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what the definition of a step refers to. */
+public final class Definitions {
+
+    private Definitions() {}
+
+    /**
+     * Returns the policy or the repository of the step, which it looks for in the order in which Camel does. For a
+     * transacted step, null means that Camel uses the only transaction manager with its defaults.
+     */
+    public static @Nullable Object beanOf(CamelContext context, NamedNode step) {
+        if (step instanceof PolicyDefinition block) {
+            return bean(context, block.getPolicy(), block.getRef());
+        } else if (step instanceof IdempotentConsumerDefinition once) {
+            return bean(context, once.getIdempotentRepositoryBean(), once.getIdempotentRepository());
+        } else if (step instanceof TransactedDefinition block) {
+            return block.getPolicy() != null || ObjectHelper.isNotEmpty(block.getRef())
+                    ? bean(context, block.getPolicy(), block.getRef())
+                    : bean(
+                            context,
+                            context.getRegistry().findSingleByType(TransactedPolicy.class),
+                            TransactedDefinition.PROPAGATION_REQUIRED);
+        }
+        return null;
+    }
+
+    /** Whether the step begins or joins a transaction, given its bean. */
+    public static boolean isTransaction(NamedNode step, @Nullable Object bean) {
+        return step instanceof TransactedDefinition || bean instanceof TransactedPolicy;
+    }
+
+    /** Follows a reference. Returns null if that names no bean, and so stands for the error handler of the context. */
+    public static @Nullable Object errorHandler(CamelContext context, @Nullable ErrorHandlerFactory declared) {
+        return declared instanceof RefErrorHandlerDefinition named ? bean(context, null, named.getRef()) : declared;
+    }
+
+    /** Leaves out {@code #class:}, which would create a second bean. */
+    private static @Nullable Object bean(CamelContext context, @Nullable Object given, @Nullable String ref) {
+        try {
+            String name = given != null || ref == null ? null : context.resolvePropertyPlaceholders(ref);
+            return name == null || name.startsWith("#class:")
+                    ? given
+                    : EndpointHelper.resolveReferenceParameter(context, name, Object.class, false);
+        } catch (IllegalArgumentException | NoSuchBeanException parameterOfTemplate) {
+            return null;
+        }
+    }
+
+    /** Returns the text of a constant or of a simple expression. */
+    public static Optional<String> textOf(@Nullable Object expression) {
+        if (expression instanceof ValueBuilder builder) {
+            return textOf(builder.getExpression());
+        } else if (expression instanceof ExpressionClause<?> clause) {
+            return textOf(clause.getExpressionType());
+        } else if (expression instanceof ConstantExpression || expression instanceof SimpleExpression) {
+            return Optional.ofNullable(((ExpressionDefinition) expression).getExpression());
+        }
+        return expression instanceof ExpressionDefinition wrapper
+                ? textOf(wrapper.getExpressionValue())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.ExtendedCamelContext;
+import org.apache.camel.Route;
+import org.apache.camel.model.Model;
+import org.apache.camel.model.ModelLifecycleStrategySupport;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The outlines of the routes of one context, with an index of the routes that a step can call. Thread-safe.
+ *
+ * <p>Before a route starts, this listener reads all routes that are new to it, because the route may call any of them.
+ * In a running context, Camel starts a route before it creates the next one. That one is drafted from its definition,
+ * and completed when it starts. A question reads nothing, so it runs no code of the application and takes no lock of Camel's model.
+ */
+public final class RouteOutlines extends LifecycleStrategySupport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RouteOutlines.class);
+
+    private final CamelContext context;
+    private final Map<RouteDefinition, Entry> byDefinition = new ConcurrentHashMap<>();
+    private final Map<Route, Entry> byRoute = new ConcurrentHashMap<>();
+    private final Map<String, Set<Entry>> byAddress = new ConcurrentHashMap<>();
+    private final Queue<Entry> unread = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean followsModel = new AtomicBoolean();
+    private volatile boolean hasLeases;
+
+    private RouteOutlines(CamelContext context) {
+        this.context = context;
+    }
+
+    /** Call this before you add a listener that asks for outlines, because Camel calls the listeners in their order. */
+    public static RouteOutlines of(CamelContext context) {
+        ExtendedCamelContext plugins = context.getCamelContextExtension();
+        RouteOutlines outlines;
+        synchronized (RouteOutlines.class) {
+            outlines = plugins.getContextPlugin(RouteOutlines.class);
+            if (outlines != null) {
+                return outlines;
+            }
+            outlines = new RouteOutlines(context);
+            plugins.addContextPlugin(RouteOutlines.class, outlines);
+            context.addLifecycleStrategy(outlines);
+        }
+        outlines.onRoutesAdd(context.getRoutes());
+        return outlines;
+    }
+
+    /** A context has no model yet while it loads its plugins, so this waits for the first route. */
+    private void follow(Model model) {
+        model.addModelLifecycleStrategy(new ModelLifecycleStrategySupport() {
+            @Override
+            public void onAddRouteDefinition(RouteDefinition added) {
+                entryOf(added);
+            }
+
+            @Override
+            public void onRemoveRouteDefinition(@Nullable RouteDefinition removed) {
+                Optional.ofNullable(removed).map(byDefinition::get).ifPresent(Entry::forget);
+            }
+        });
+        List.copyOf(model.getRouteDefinitions()).forEach(this::entryOf);
+    }
+
+    /** Empty if the route is gone or could not be read. */
+    public Optional<RouteOutline> find(Route route) {
+        return Optional.ofNullable(byRoute.get(route))
+                .map(entry -> entry.root)
+                .map(root -> new RouteOutline(route, root, hasLeases));
+    }
+
+    private List<Step> routesAt(Step.Target target) {
+        return byAddress.getOrDefault(Uris.addressOf(context, target), Set.of()).stream()
+                .flatMap(entry -> Stream.ofNullable(entry.root))
+                .toList();
+    }
+
+    private Entry entryOf(RouteDefinition definition) {
+        return byDefinition.computeIfAbsent(definition, added -> {
+            Entry entry = new Entry(added);
+            unread.add(entry);
+            return entry;
+        });
+    }
+
+    @Override
+    public void onRouteContextCreate(Route route) {
+        if (!(context instanceof Model model)) {
+            return;
+        }
+        if (!followsModel.getAndSet(true)) {
+            follow(model);
+        }
+        RouteDefinition definition =
+                route.getRoute() instanceof RouteDefinition kept ? kept : model.getRouteDefinition(route.getRouteId());
+        if (definition != null) {
+            // A draft is outdated if it was made for an earlier route, or without the parameters of its template.
+            boolean isTemplate = definition.getTemplateParameters() != null;
+            Optional.ofNullable(byDefinition.get(definition))
+                    .filter(old -> isTemplate || old.route != null)
+                    .ifPresent(Entry::forget);
+            Entry entry = entryOf(definition);
+            entry.route = route;
+            byRoute.put(route, entry);
+            if (isTemplate) {
+                entry.read(); // Camel knows the parameters and beans of a template only now
+            }
+        }
+    }
+
+    @Override
+    public void onRoutesAdd(Collection<Route> added) {
+        // Camel 4.14 loads no plugins, so it may have created a route before it had this listener.
+        added.stream().filter(route -> !byRoute.containsKey(route)).forEach(this::onRouteContextCreate);
+        for (Entry next = unread.poll(); next != null; next = unread.poll()) {
+            next.read();
+        }
+        for (Route route : added) {
+            Optional.ofNullable(byRoute.get(route)).ifPresent(Entry::read);
+        }
+    }
+
+    @Override
+    public void onRoutesRemove(Collection<Route> removed) {
+        removed.forEach(route -> Optional.ofNullable(byRoute.get(route)).ifPresent(Entry::forget));
+    }
+
+    /** One route, from its definition to its removal. */
+    private final class Entry {
+
+        private final RouteDefinition definition;
+        private final RouteReader reader = new RouteReader(context, RouteOutlines.this::routesAt);
+        private volatile @Nullable Route route;
+        private volatile @Nullable Step root;
+        private volatile String address = "";
+        private volatile boolean isComplete;
+
+        Entry(RouteDefinition definition) {
+            this.definition = definition;
+        }
+
+        void read() {
+            if (isComplete) {
+                return;
+            }
+            Route created = route;
+            boolean hasSteps = created != null && created.getProcessor() != null;
+            try {
+                Step read = reader.read(definition, hasSteps ? created : null);
+                root = read;
+                moveTo(Uris.addressOf(context, reader.sourceOf(definition, created)));
+                if (read.nested().anyMatch(Step::takesLease)) {
+                    hasLeases = true;
+                }
+            } catch (RuntimeException | LinkageError unreadable) {
+                if (hasSteps) { // Camel itself reports what is wrong with a definition
+                    LOG.warn(
+                            "Route '{}' could not be read, so the start cannot check its locks, ticks and keys",
+                            definition.getId(),
+                            unreadable);
+                }
+            }
+            isComplete = hasSteps;
+        }
+
+        private void moveTo(String present) {
+            if (!present.equals(address)) {
+                byAddress.computeIfPresent(address, (key, all) -> all.remove(this) && all.isEmpty() ? null : all);
+                address = present;
+            }
+            if (!present.isEmpty()) {
+                byAddress
+                        .computeIfAbsent(present, first -> new CopyOnWriteArraySet<>())
+                        .add(this);
+            }
+        }
+
+        void forget() {
+            unread.remove(this);
+            byDefinition.remove(definition);
+            Optional.ofNullable(route).ifPresent(byRoute::remove);
+            moveTo("");
+        }
+    }
+}

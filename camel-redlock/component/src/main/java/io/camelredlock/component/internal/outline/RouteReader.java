@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.internal.routes.Endpoints;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Processor;
+import org.apache.camel.Route;
+import org.apache.camel.builder.EndpointProducerBuilder;
+import org.apache.camel.model.CircuitBreakerDefinition;
+import org.apache.camel.model.EnrichDefinition;
+import org.apache.camel.model.ExpressionNode;
+import org.apache.camel.model.KameletDefinition;
+import org.apache.camel.model.ProcessorDefinition;
+import org.apache.camel.model.RecipientListDefinition;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.model.RoutingSlipDefinition;
+import org.apache.camel.model.ToDefinition;
+import org.apache.camel.model.ToDynamicDefinition;
+import org.apache.camel.model.TryDefinition;
+import org.apache.camel.processor.SendProcessor;
+import org.apache.camel.processor.idempotent.IdempotentConsumer;
+import org.apache.camel.spi.IdAware;
+import org.apache.camel.spi.NodeIdFactory;
+import org.apache.camel.support.EndpointHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the definition of one route into {@link Step}s. It prefers what Camel has resolved already, and resolves any
+ * other text once, because a placeholder may cost a request to a vault. Thread-safe.
+ */
+final class RouteReader {
+
+    private final CamelContext context;
+    private final Function<Step.Target, List<Step>> routesAt;
+    private final Map<String, String> resolved = new ConcurrentHashMap<>();
+    private final Map<ProcessorDefinition<?>, Object> beans = new ConcurrentHashMap<>();
+
+    RouteReader(CamelContext context, Function<Step.Target, List<Step>> routesAt) {
+        this.context = context;
+        this.routesAt = routesAt;
+    }
+
+    /** The route is null unless Camel has created its processors. */
+    Step read(RouteDefinition definition, @Nullable Route route) {
+        Map<String, Queue<Processor>> byId = new HashMap<>(); // steps of one route may share an id
+        for (Processor built : route == null ? Set.<Processor>of() : new LinkedHashSet<>(route.filter("*"))) {
+            if (built instanceof IdAware named) {
+                byId.computeIfAbsent(named.getId(), first -> new ArrayDeque<>()).add(built);
+            }
+        }
+        // A transacted step replaces the handler of the running route, but the steps inside it keep the declared one.
+        Object handler = Definitions.errorHandler(context, definition.getErrorHandlerFactory());
+        return new Step(definition, null, handler, List.of(), List.of(), childrenOf(definition, byId), routesAt);
+    }
+
+    Step.Target sourceOf(RouteDefinition definition, @Nullable Route route) {
+        return route == null
+                ? new Step.Target(resolve(definition.getEndpointUrl()), null)
+                : targetOf(route.getEndpoint());
+    }
+
+    private List<Step> childrenOf(ProcessorDefinition<?> parent, Map<String, Queue<Processor>> byId) {
+        NodeIdFactory ids = context.getCamelContextExtension().getContextPlugin(NodeIdFactory.class);
+        List<Step> children = new ArrayList<>();
+        for (ProcessorDefinition<?> step : outputsOf(parent)) {
+            Queue<Processor> namesakes = step.getId() == null ? null : byId.get(step.idOrCreate(ids));
+            Processor processor = namesakes == null ? null : namesakes.poll();
+            Object bean = processor instanceof IdempotentConsumer once
+                    ? once.getIdempotentRepository()
+                    : beans.computeIfAbsent(step, first -> Definitions.beanOf(context, step));
+            List<Step.Target> targets = processor instanceof SendProcessor send
+                    ? List.of(targetOf(send.getDestination()))
+                    : urisOf(step)
+                            .map(uri -> new Step.Target(uri.strip(), null))
+                            .toList();
+            List<Step.Lock> locks = bean instanceof RedlockPolicy policy
+                    ? List.of(new Step.Lock(policy.getComponent(), policy.getTimeout() == null))
+                    : targets.stream()
+                            .flatMap(target -> Uris.lockOf(context, target).stream())
+                            .toList();
+            children.add(new Step(step, processor, bean, targets, locks, childrenOf(step, byId), routesAt));
+        }
+        return List.copyOf(children);
+    }
+
+    /** A fallback is never among the outputs, and in YAML the clauses of a doTry are not either. */
+    private static Set<ProcessorDefinition<?>> outputsOf(ProcessorDefinition<?> parent) {
+        Set<ProcessorDefinition<?>> outputs = new LinkedHashSet<>(parent.getOutputs());
+        if (parent instanceof TryDefinition block) {
+            outputs.addAll(block.getCatchClauses());
+            Optional.ofNullable(block.getFinallyClause()).ifPresent(outputs::add);
+        } else if (parent instanceof CircuitBreakerDefinition breaker && breaker.getOnFallback() != null) {
+            outputs.addAll(breaker.getOnFallback().getOutputs());
+        }
+        return outputs;
+    }
+
+    private Stream<String> urisOf(ProcessorDefinition<?> step) {
+        if (step instanceof ToDefinition fixed) {
+            return Stream.of(resolve(fixed.getEndpointUri()));
+        } else if (step instanceof ToDynamicDefinition dynamic) { // or a wireTap
+            EndpointProducerBuilder builder = dynamic.getEndpointProducerBuilder();
+            return Stream.of(resolve(builder == null ? dynamic.getUri() : builder.getRawUri()));
+        } else if (step instanceof KameletDefinition kamelet) {
+            return Stream.of(resolve("kamelet:" + kamelet.getName()));
+        } else if (step instanceof RecipientListDefinition<?> list) {
+            return split(list, list.getDelimiter());
+        } else if (step instanceof RoutingSlipDefinition<?> slip) {
+            return split(slip, slip.getUriDelimiter());
+        }
+        return step instanceof EnrichDefinition enrich
+                ? Definitions.textOf(enrich.getExpression()).map(this::resolve).stream()
+                : Stream.empty();
+    }
+
+    private Stream<String> split(ExpressionNode step, @Nullable String delimiter) {
+        return Definitions.textOf(step.getExpression()).map(this::resolve).stream()
+                .flatMap(
+                        uris -> Stream.of(uris.split(delimiter == null ? "," : Pattern.quote(resolve(delimiter)), -1)));
+    }
+
+    private static Step.Target targetOf(Endpoint endpoint) {
+        Endpoint plain = Endpoints.sourceOf(endpoint);
+        return new Step.Target(plain.getEndpointUri(), plain);
+    }
+
+    private String resolve(@Nullable String text) {
+        if (text == null || !text.contains("{{")) {
+            return Objects.toString(text, "");
+        }
+        try {
+            return resolved.computeIfAbsent(
+                    text,
+                    first ->
+                            Objects.toString(EndpointHelper.resolveEndpointUriPropertyPlaceholders(context, text), ""));
+        } catch (RuntimeException parameterOfTemplate) {
+            return text;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import io.camelredlock.component.RedlockIdempotentRepository;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Processor;
+import org.apache.camel.model.ProcessorDefinition;
+import org.jspecify.annotations.Nullable;
+
+/** A step of a route, or the route itself, with its placeholders and beans resolved. Immutable. */
+public final class Step {
+
+    /**
+     * How a step or policy acquires a lock or a permit.
+     *
+     * @param holdsBack false if it has a timeout of its own
+     */
+    public record Lock(String component, boolean holdsBack) {}
+
+    /** Where a step sends. The endpoint is null unless Camel has bound the step to one. */
+    public record Target(String uri, @Nullable Endpoint endpoint) {}
+
+    public final ProcessorDefinition<?> definition;
+
+    /** Null in an error handler, in a route that Camel has not created yet, and for a processor without an id. */
+    public final @Nullable Processor processor;
+
+    /** The policy of a block, the repository of an idempotentConsumer, or a route's own error handler. */
+    public final @Nullable Object bean;
+
+    public final List<Target> targets;
+    public final List<Lock> locks;
+    public final List<Step> children;
+    private final Function<Target, List<Step>> routesAt;
+
+    Step(
+            ProcessorDefinition<?> definition,
+            @Nullable Processor processor,
+            @Nullable Object bean,
+            List<Target> targets,
+            List<Lock> locks,
+            List<Step> children,
+            Function<Target, List<Step>> routesAt) {
+        this.definition = definition;
+        this.processor = processor;
+        this.bean = bean;
+        this.targets = targets;
+        this.locks = locks;
+        this.children = children;
+        this.routesAt = routesAt;
+    }
+
+    /** Takes the names that the steps have in XML and YAML. */
+    public boolean is(String... kinds) {
+        return Arrays.asList(kinds).contains(definition.getShortName());
+    }
+
+    public boolean isLock() {
+        return !locks.isEmpty();
+    }
+
+    /** Whether the exchange holds a lock, a permit or a key from this step on. */
+    public boolean takesLease() {
+        return isLock() || bean instanceof RedlockIdempotentRepository;
+    }
+
+    /** False for what Camel runs beside the route, and for a {@code to} that it has left out. */
+    public boolean isOnMainPath() {
+        return !is("onException", "intercept", "interceptSendToEndpoint") && (processor != null || !is("to"));
+    }
+
+    public Stream<Endpoint> endpoints() {
+        return targets.stream().flatMap(target -> Stream.ofNullable(target.endpoint()));
+    }
+
+    /** Returns this step and those inside it, without the routes that they call. */
+    public Stream<Step> nested() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(Step::nested));
+    }
+
+    public boolean reaches(Predicate<Lock> lock) {
+        return reach().stream().flatMap(step -> step.locks.stream()).anyMatch(lock);
+    }
+
+    /** Returns this step, those inside it and the routes that they call, each once and in the order of their text. */
+    public List<Step> reach() {
+        return reach(step -> true);
+    }
+
+    /** Returns the {@link #reach()} without the rejected steps, and without what only those reach. */
+    public List<Step> reach(Predicate<Step> accepted) {
+        Set<Step> found = new LinkedHashSet<>();
+        Deque<Step> ahead = new ArrayDeque<>(List.of(this));
+        while (!ahead.isEmpty()) {
+            Step step = ahead.pop();
+            if (accepted.test(step) && found.add(step)) {
+                Deque<Step> next = new ArrayDeque<>();
+                step.targets.forEach(target -> next.addAll(routesAt.apply(target)));
+                next.addAll(step.children);
+                next.descendingIterator().forEachRemaining(ahead::push);
+            }
+        }
+        return List.copyOf(found);
+    }
+}
