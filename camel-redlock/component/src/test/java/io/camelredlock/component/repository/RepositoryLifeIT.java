@@ -71,14 +71,15 @@ final class RepositoryLifeIT {
         CountedStep step = new CountedStep();
         context.addRoutes(TestRoutes.of(r -> r.from("direct:audit").process(step)));
         context.start();
-        step.walks.set(0);
 
         context.addRoutes(TestRoutes.of(r -> IntStream.range(0, 10)
                 .forEach(number -> r.from("direct:in" + number)
                         .idempotentConsumer(r.body(), new RedlockIdempotentRepository("keys" + number))
                         .to("direct:audit"))));
 
-        assertThat(step.walks).hasValue(1);
+        assertThat(step.walks)
+                .as("one walk by Camel, which creates the route, and one by us")
+                .hasValue(2);
     }
 
     private static final class CountedStep implements Processor, Navigate<Processor> {
@@ -90,12 +91,12 @@ final class RepositoryLifeIT {
 
         @Override
         public boolean hasNext() {
-            walks.incrementAndGet();
             return false;
         }
 
         @Override
         public List<Processor> next() {
+            walks.incrementAndGet();
             return List.of();
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.component.fixture.Call;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Resource;
@@ -105,6 +106,27 @@ final class RepeatedTicksIT extends TwoTickingContexts {
 
         assertThat(work.entries()).containsExactly(tick);
         assertThat(count(first, TICK_DROPPED) + count(second, TICK_DROPPED)).isEqualTo(2);
+    }
+
+    @Test
+    void aTickIsRepeatedThroughEveryKindOfCall() throws Exception {
+        Call.addRoutes(first.context, TestRoutes.of(r -> {
+            for (Call call : Call.values()) {
+                call.addTo(r.from(nightly.replace("report", call.name())), r, call.name());
+                r.from("direct:" + call)
+                        .to(step.replace(name, name + call))
+                        .process(exchange -> work.write(call + tickOf(exchange)));
+            }
+        }));
+        first.component().getConfiguration().setTtl(60_000L); // gives a busy node longer to answer
+        first.context.start();
+
+        for (Call call : Call.values()) {
+            soon().until(() -> overview(first).contains(name + call + ","));
+            admin(first).runAgain(name + call);
+            soon().alias(call.name()).until(() -> work.has(call + tick));
+        }
+        assertThat(work.entries()).hasSameSizeAs(Call.values());
     }
 
     @Test

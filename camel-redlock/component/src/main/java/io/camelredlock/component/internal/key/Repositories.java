@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.outline.Step;
 import io.camelredlock.component.internal.steps.StepErrors;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
@@ -18,7 +20,6 @@ import org.apache.camel.Consumer;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
-import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.spi.LifecycleStrategy;
 import org.apache.camel.support.LifecycleStrategySupport;
@@ -37,9 +38,10 @@ import org.slf4j.LoggerFactory;
 public final class Repositories extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(Repositories.class);
+    private static final Logger RULES_LOG = LoggerFactory.getLogger(RepositoryRules.class);
 
     private final CamelContext context;
-    private final RouteGraph routes = new RouteGraph();
+    private final RouteOutlines outlines;
 
     /** By bean. The values are weak too, because each refers to its bean. */
     private final Map<Object, WeakReference<Repository>> all = Collections.synchronizedMap(new WeakHashMap<>());
@@ -54,6 +56,7 @@ public final class Repositories extends LifecycleStrategySupport {
 
     private Repositories(CamelContext context) {
         this.context = context;
+        this.outlines = RouteOutlines.of(context);
     }
 
     /** Returns the one instance of the context. */
@@ -65,7 +68,6 @@ public final class Repositories extends LifecycleStrategySupport {
         }
         Repositories created = new Repositories(context);
         context.addLifecycleStrategy(created);
-        context.getRoutes().forEach(created.routes::add);
         context.getCamelContextExtension().registerEndpointCallback((uri, endpoint) -> {
             created.serve(endpoint, false);
             return endpoint;
@@ -101,10 +103,14 @@ public final class Repositories extends LifecycleStrategySupport {
                 .orElse(List.of());
     }
 
+    private List<Repository> usedBy(Stream<Step> steps) {
+        return oursAmong(steps.flatMap(step -> Stream.ofNullable(step.bean)));
+    }
+
     private Set<Repository> usedBy(Route route) {
         Set<Repository> used = new LinkedHashSet<>(usedBy(route.getEndpoint()));
-        used.addAll(
-                oursAmong(routes.stepsOf(route).consumers().stream().map(IdempotentConsumer::getIdempotentRepository)));
+        outlines.find(route)
+                .ifPresent(outline -> used.addAll(usedBy(outline.root().nested())));
         return used;
     }
 
@@ -118,7 +124,6 @@ public final class Repositories extends LifecycleStrategySupport {
     @Override
     public void onRoutesAdd(Collection<Route> added) {
         for (Route route : added) {
-            routes.add(route);
             usedBy(route)
                     .forEach(repository -> serving.computeIfAbsent(repository, first -> ConcurrentHashMap.newKeySet())
                             .add(route));
@@ -130,11 +135,12 @@ public final class Repositories extends LifecycleStrategySupport {
         if (!(service instanceof Consumer) || route == null) {
             return;
         }
-        Set<Repository> concerned = usedBy(route);
-        concerned.addAll(oursAmong(RepositoryRules.sendsBeforeUnseenCommit(route, routes).stream()
-                .flatMap(send -> send.within().stream())));
-        concerned.forEach(
-                repository -> new RepositoryRules(repository.bean(), repository.maxHold(), route, routes).check());
+        outlines.find(route).ifPresent(outline -> {
+            Set<Repository> concerned = usedBy(route);
+            concerned.addAll(usedBy(RepositoryRules.stepsBeforeUnseenCommit(outline)));
+            concerned.forEach(
+                    ours -> outline.warn(RULES_LOG, RepositoryRules.check(ours.bean(), ours.maxHold(), outline)));
+        });
         if (!usedBy(route.getEndpoint()).isEmpty()) {
             serve(route.getEndpoint(), true);
             StepErrors.watchFilesOf(route);
@@ -146,7 +152,6 @@ public final class Repositories extends LifecycleStrategySupport {
         hasRemoved = true;
         boolean wasServed = false;
         for (Route route : removed) {
-            routes.remove(route);
             for (Set<Route> served : serving.values()) {
                 wasServed |= served.remove(route);
             }

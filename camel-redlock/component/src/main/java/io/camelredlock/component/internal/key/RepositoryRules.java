@@ -3,50 +3,60 @@ package io.camelredlock.component.internal.key;
 
 import static io.camelredlock.component.internal.routes.Endpoints.option;
 
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.Step;
 import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.work.Transactions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
-import org.apache.camel.Route;
 import org.apache.camel.WaitForTaskToComplete;
-import org.apache.camel.processor.SendDynamicProcessor;
-import org.apache.camel.processor.SendProcessor;
+import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.util.StringHelper;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Refuses a route that cannot work with the repository, and warns of one that may skip or repeat work. */
-record RepositoryRules(IdempotentRepository repository, long maxHold, Route route, RouteGraph routes) {
+record RepositoryRules(IdempotentRepository repository, long maxHold, RouteOutline outline, List<String> warnings) {
 
+    private static final String[] COPYING = {"split", "multicast", "recipientList", "enrich", "wireTap"};
     private static final String NEW_KEY = ". Finished files that are still in the folder run again under the new key";
 
-    private static final Logger LOG = LoggerFactory.getLogger(RepositoryRules.class);
+    /** Returns the warnings. Throws {@link IllegalArgumentException} if the route cannot work. */
+    static List<String> check(IdempotentRepository repository, long maxHold, RouteOutline outline) {
+        RepositoryRules rules = new RepositoryRules(repository, maxHold, outline, new ArrayList<>());
+        FolderOptions.of(outline.route().getEndpoint()).ifPresent(rules::checkFolder);
+        rules.checkSteps();
+        return rules.warnings;
+    }
 
-    /** Throws {@link IllegalArgumentException} if the route cannot work. */
-    void check() {
-        FolderOptions.of(route.getEndpoint()).ifPresent(this::checkFolder);
+    private void checkSteps() {
         warnIf(
-                routes.stepsOf(route).consumers().stream()
-                        .anyMatch(consumer ->
-                                repository.equals(consumer.getIdempotentRepository()) && !consumer.isEager()),
+                outline.root()
+                        .nested()
+                        .anyMatch(step -> repository.equals(step.bean)
+                                && step.processor instanceof IdempotentConsumer once
+                                && !once.isEager()),
                 "with eager=false, duplicates that arrive at the same time all run. Remove that option");
-        List<RepositorySteps.Send> underKey = sendsBeforeUnseenCommit(route, routes).stream()
-                .filter(send -> send.within().contains(repository))
-                .toList();
         warnIf(
-                routes.reachedFrom(underKey, send -> true).stream().anyMatch(send -> sendsToOwnBroker(send.step())),
+                stepsBeforeUnseenCommit(outline)
+                        .filter(step -> repository.equals(step.bean))
+                        .flatMap(RepositoryRules::inTransactionOf)
+                        .flatMap(step -> step.targets.stream())
+                        .anyMatch(this::isOwnBroker),
                 "it sends to the broker of its transacted consumer inside idempotentConsumer. If that transaction"
                         + " rolls back after a key is marked, the sent message is lost. Give the consumer a"
                         + " transactionManager with transactionSynchronization=SYNCHRONIZATION_ALWAYS, or send through"
                         + " a component with a connection factory of its own");
     }
 
-    /** Returns the sends that run in a transaction whose commit no repository sees, also those of called routes. */
-    static List<RepositorySteps.Send> sendsBeforeUnseenCommit(Route route, RouteGraph routes) {
-        return commitsUnseen(route.getEndpoint())
-                ? routes.reachedFrom(routes.stepsOf(route).sends(), send -> true)
-                : List.of();
+    /** Returns the steps that run in a transaction whose commit no repository sees, also those of called routes. */
+    static Stream<Step> stepsBeforeUnseenCommit(RouteOutline outline) {
+        return commitsUnseen(outline.route().getEndpoint()) ? inTransactionOf(outline.root()) : Stream.empty();
+    }
+
+    private static Stream<Step> inTransactionOf(Step first) {
+        return first.reach(step -> step.isOnMainPath() && !step.is("wireTap")).stream();
     }
 
     /** Whether the consumer commits a transaction after its route, of which the repository learns nothing. */
@@ -56,14 +66,12 @@ record RepositoryRules(IdempotentRepository repository, long maxHold, Route rout
     }
 
     /** A producer joins the transaction of a consumer that has the same connection factory. */
-    private boolean sendsToOwnBroker(Object step) {
-        Object connections = option(route.getEndpoint(), "connectionFactory");
-        if (step instanceof SendProcessor send) {
-            return connections != null && connections.equals(option(send.getDestination(), "connectionFactory"));
-        }
-        String scheme = StringHelper.before(Endpoints.sourceOf(route).getEndpointUri(), ":");
-        return step instanceof SendDynamicProcessor send
-                && String.valueOf(send.getUri()).startsWith(scheme + ":");
+    private boolean isOwnBroker(Step.Target target) {
+        Endpoint source = Endpoints.sourceOf(outline.route());
+        Object connections = option(source, "connectionFactory");
+        return target.endpoint() == null
+                ? target.uri().startsWith(StringHelper.before(source.getEndpointUri(), ":") + ":")
+                : connections != null && connections.equals(option(target.endpoint(), "connectionFactory"));
     }
 
     private void checkFolder(FolderOptions folder) {
@@ -92,10 +100,10 @@ record RepositoryRules(IdempotentRepository repository, long maxHold, Route rout
                         + " fails, the file runs again. Set waitForTaskToComplete=Always on the seda: step");
     }
 
-    /** Camel completes a file on the thread of the queue's consumer. The parts of a split or multicast do not complete it. */
+    /** Camel completes a file on the thread of the queue's consumer. A copy of the exchange does not complete it. */
     private boolean endsBehindSeda() {
-        return routes.reachedFrom(routes.stepsOf(route).sends(), send -> !send.isInPart()).stream()
-                .flatMap(send -> send.destination().stream())
+        return outline.root().reach(step -> step.isOnMainPath() && !step.is(COPYING)).stream()
+                .flatMap(Step::endpoints)
                 .anyMatch(queue -> Endpoints.isOf(queue, "seda")
                         && option(queue, "waitForTaskToComplete") != WaitForTaskToComplete.Always);
     }
@@ -151,13 +159,13 @@ record RepositoryRules(IdempotentRepository repository, long maxHold, Route rout
     private void refuseIf(boolean broken, String reason) {
         if (broken) {
             throw new IllegalArgumentException(
-                    "Route '" + route.getRouteId() + "' cannot use " + repository + ": " + reason);
+                    "Route '" + outline.route().getRouteId() + "' cannot use " + repository + ": " + reason);
         }
     }
 
     private void warnIf(boolean risky, String reason) {
         if (risky) {
-            LOG.warn("Route '{}' uses {}, but {}", route.getRouteId(), repository, reason);
+            warnings.add("uses " + repository + ", but " + reason);
         }
     }
 }

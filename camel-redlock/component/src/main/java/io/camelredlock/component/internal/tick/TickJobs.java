@@ -4,25 +4,24 @@ package io.camelredlock.component.internal.tick;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.component.internal.lock.ComponentLocks;
-import io.camelredlock.component.internal.monitor.SafeText;
-import io.camelredlock.component.internal.routes.RouteCalls;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.outline.Step;
 import io.camelredlock.component.internal.routes.TickSource;
 import io.camelredlock.core.recipes.JobStatus;
 import io.camelredlock.core.recipes.Schedule;
 import io.camelredlock.core.recipes.ScheduledJob;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,6 @@ public final class TickJobs {
     private final Map<String, Watched> watched = new HashMap<>();
     private final Map<String, Job> unwatched = new LinkedHashMap<>();
     private final Map<Object, TickStep> steps = new HashMap<>();
-    private final RouteCalls calls = new RouteCalls();
     private final RunningTicks running = new RunningTicks();
     private @Nullable CamelEngine engineOfUpkeep;
     private boolean isUpkeepDue;
@@ -70,23 +68,7 @@ public final class TickJobs {
         }
     }
 
-    /** The way from a scheduler to a step. */
-    private record Way(TickSource source, RouteCalls.Path path, TickStep step) {
-
-        Schedule firings() {
-            return path.setsTime() && step.period() == null ? Schedule.UNKNOWN : source.schedule();
-        }
-
-        boolean lacksTime() {
-            return step.period() == null && !path.setsTime() && !source.isKnown() && source.quartz() == null;
-        }
-    }
-
-    /** The inputs of a job's schedule. A step that only starts again leaves them equal. */
-    private record Plan(
-            Route scheduler, RouteCalls.Path path, @Nullable Long period, long catchUp) {}
-
-    private record Watched(Job job, TickStep step, List<Way> ways, AtomicBoolean isStarted) {}
+    private record Watched(Job job, TickStep step, List<TickWay> ways, AtomicBoolean isStarted) {}
 
     public TickJobs(ComponentLocks locks) {
         this.locks = locks;
@@ -202,57 +184,45 @@ public final class TickJobs {
         scannedRoutes = routes.size();
         withoutConsumer =
                 routes.stream().filter(route -> route.getConsumer() == null).toList();
-        calls.update(routes);
+        List<RouteOutline> outlines = routes.stream()
+                .map(RouteOutlines.of(context)::find)
+                .flatMap(Optional::stream)
+                .toList();
         Map<String, TickStep> inRoutes = new HashMap<>();
-        calls.all().map(steps::get).filter(Objects::nonNull).forEach(step -> inRoutes.put(step.name(), step));
+        outlines.stream()
+                .flatMap(outline -> outline.root().nested().flatMap(Step::endpoints))
+                .flatMap(endpoint -> Stream.ofNullable(steps.get(endpoint)))
+                .forEach(step -> inRoutes.put(step.name(), step));
         List.copyOf(watched.keySet()).stream()
                 .filter(name -> !inRoutes.containsKey(name))
                 .forEach(this::unwatch);
-        Map<String, List<Way>> ways = waysByJob(routes);
+        Map<String, List<TickWay>> ways = outlines.stream()
+                .flatMap(outline -> TickWay.from(outline).stream())
+                .filter(way -> steps.containsKey(way.step()))
+                .collect(Collectors.groupingBy(way -> way.step().getResource()));
         inRoutes.forEach((name, step) -> {
-            List<Way> found = ways.getOrDefault(name, List.of());
+            List<TickWay> found = ways.getOrDefault(name, List.of());
             Watched known = watched.get(name);
             if (known == null
                     || !known.job().engine().equals(engine)
-                    || !plansOf(known.ways()).equals(plansOf(found))) {
+                    || !inputsOf(known.ways()).equals(inputsOf(found))) {
                 replace(engine, step, found);
             }
         });
         return true;
     }
 
-    private Map<String, List<Way>> waysByJob(List<Route> routes) {
-        Map<String, List<Way>> ways = new HashMap<>();
-        for (TickSource source :
-                routes.stream().flatMap(route -> TickSource.of(route).stream()).toList()) {
-            Set<String> reached = new HashSet<>();
-            calls.from(source.route()).forEach((endpoint, path) -> {
-                TickStep step = steps.get(endpoint);
-                if (step != null && reached.add(step.name())) {
-                    ways.computeIfAbsent(step.name(), name -> new ArrayList<>()).add(new Way(source, path, step));
-                }
-            });
-        }
-        return ways;
+    private static List<?> inputsOf(List<TickWay> ways) {
+        return ways.stream().map(TickWay::inputs).toList();
     }
 
-    private static List<Plan> plansOf(List<Way> ways) {
-        return ways.stream()
-                .map(way -> new Plan(
-                        way.source().route(),
-                        way.path(),
-                        way.step().period(),
-                        way.step().catchUp()))
-                .toList();
-    }
-
-    private void replace(CamelEngine engine, TickStep any, List<Way> ways) {
-        Way only = ways.size() == 1 ? ways.get(0) : null;
-        TickStep step = only == null ? any : only.step();
+    private void replace(CamelEngine engine, TickStep any, List<TickWay> ways) {
+        TickWay only = ways.size() == 1 ? ways.get(0) : null;
+        TickStep step = only == null ? any : steps.getOrDefault(only.step(), any);
         TickTime times = new TickTime();
         Schedule fires = only == null
                 ? Schedule.UNKNOWN
-                : only.firings().withGapsIf(() -> only.path().mayFilter() || times.isNamedByRoute());
+                : only.firings().withGapsIf(() -> only.mayFilter() || times.isNamedByRoute());
         unwatch(step.name());
         unwatched.remove(step.name());
         Job job =
@@ -268,7 +238,7 @@ public final class TickJobs {
     }
 
     /** Fires the latest tick that fell due during the run that has just finished. */
-    private static void fireSkipped(Job job, Way way) {
+    private static void fireSkipped(Job job, TickWay way) {
         JobStatus status = job.recipe().status();
         Instant now = Instant.ofEpochMilli(job.engine().redlock().ticker().wallMillis());
         if (status.due().filter(due -> !due.isAfter(now)).isPresent()) {
@@ -296,10 +266,11 @@ public final class TickJobs {
 
     private synchronized void reschedule(Watched known, TickSource present) {
         if (known.equals(watched.get(known.step().name()))) {
+            TickWay way = known.ways().get(0);
             replace(
                     known.job().engine(),
                     known.step(),
-                    List.of(new Way(present, known.ways().get(0).path(), known.step())));
+                    List.of(new TickWay(present, way.step(), way.mayFilter(), way.setsTime())));
         }
     }
 
@@ -319,28 +290,15 @@ public final class TickJobs {
                 job.engine().routes());
     }
 
-    /** It only warns, because the route may set the header in code, and may fire twice per slot on purpose. */
     private static void warn(Watched known, long now) {
-        for (Way way : known.ways()) {
-            Long period = way.step().period();
-            if (way.lacksTime()) {
-                LOG.warn(
-                        "Route {} uses oncePerTick, but its consumer has no schedule. Each tick will fail unless"
-                                + " the route sets the header scheduledFireTime. {}",
-                        way.source().route().getRouteId(),
-                        TickTime.ADVICE);
-            } else if (period != null && way.source().interval() == 0) {
-                known.job()
-                        .slots()
-                        .foresee(way.source().route().getRouteId(), way.source().schedule(), period, now);
+        TickWay.warningsOf(known.ways(), known.step().name(), known.step().catchUp())
+                .forEach(LOG::warn);
+        for (TickWay way : known.ways()) {
+            Long period = way.step().getPeriod();
+            TickSource source = way.source();
+            if (period != null && source.interval() == 0) {
+                known.job().slots().foresee(source.route().getRouteId(), source.schedule(), period, now);
             }
-        }
-        if (known.step().catchUp() > 0
-                && (known.ways().size() != 1 || known.ways().get(0).firings().equals(Schedule.UNKNOWN))) {
-            LOG.warn(
-                    "catchUp has no effect on the job {}: it needs exactly one route that starts with a repeating"
-                            + " scheduler and leaves the header scheduledFireTime alone",
-                    SafeText.quoted(known.step().name()));
         }
     }
 
@@ -369,6 +327,5 @@ public final class TickJobs {
         engineOfUpkeep = null;
         List.copyOf(watched.keySet()).forEach(this::unwatch);
         unwatched.clear();
-        calls.update(List.of());
     }
 }
