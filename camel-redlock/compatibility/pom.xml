@@ -23,6 +23,7 @@
     <compatibility.skip>true</compatibility.skip>
     <!-- The slow tests run too. -->
     <excludedGroups />
+    <mockito.version>5.17.0</mockito.version>
     <shedlock.version>6.10.0</shedlock.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
@@ -423,6 +424,12 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.mockito</groupId>
+          <artifactId>mockito-core</artifactId>
+          <version>${mockito.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-testcontainers</artifactId>
           <version>${spring-boot.version}</version>
@@ -576,6 +583,12 @@
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-test</artifactId>
           <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.mockito</groupId>
+          <artifactId>mockito-core</artifactId>
+          <version>${mockito.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>

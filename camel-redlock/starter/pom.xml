@@ -80,6 +80,11 @@
       <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The tests compare the cluster service's settings with those of Spring Data. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

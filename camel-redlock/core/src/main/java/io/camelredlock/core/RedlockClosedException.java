@@ -8,6 +8,7 @@ public final class RedlockClosedException extends RedlockException {
 
     /** Public so that you can test code that handles this exception. */
     public RedlockClosedException() {
-        super("the redlock engine is closed");
+        super("the redlock engine is closed. A restart of Camel or Spring opens a new one: use @WithLock, or call"
+                + " redlock() on the RedlockClusterService or RedlockComponent for each use");
     }
 }

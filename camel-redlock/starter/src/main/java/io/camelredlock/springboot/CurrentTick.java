@@ -1,25 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
-import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.Loss;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.springboot.internal.job.MethodCall;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Tells a method with {@link OncePerTick} about its run. You may pass an instance to other threads. */
 public final class CurrentTick {
 
-    private final JobRun run;
+    private static final ThreadLocal<@Nullable CurrentTick> SUPPLIED = new ThreadLocal<>();
+
+    private final String job;
+    private final Instant time;
+    private final LongSupplier fencingToken;
+    private final Supplier<Optional<Loss>> loss;
+
+    private CurrentTick(String job, Instant time, LongSupplier fencingToken, Supplier<Optional<Loss>> loss) {
+        this.job = job;
+        this.time = time;
+        this.fencingToken = fencingToken;
+        this.loss = loss;
+    }
 
     private CurrentTick(JobRun run) {
-        this.run = run;
+        this(run.lease().resources().get(0), run.tick(), run.lease()::fencingToken, run.lease()::loss);
+    }
+
+    /** For unit tests: runs the code on this thread as if it ran this tick. It needs no Redis, and <strong>locks nothing</strong>. */
+    public static void runAs(String job, Instant time, long fencingToken, Runnable code) {
+        CurrentTick outer = SUPPLIED.get();
+        SUPPLIED.set(new CurrentTick(job, time, () -> fencingToken, Optional::empty));
+        try {
+            code.run();
+        } finally {
+            SUPPLIED.set(outer);
+        }
     }
 
     /** Returns the tick that this thread runs. It is empty in a call from your own code, which has no lock. */
     public static Optional<CurrentTick> find() {
-        return MethodCall.run().map(CurrentTick::new);
+        return MethodCall.run().map(CurrentTick::new).or(() -> Optional.ofNullable(SUPPLIED.get()));
     }
 
     /**
@@ -30,7 +57,7 @@ public final class CurrentTick {
     public static CurrentTick get() {
         return find().orElseThrow(
                         () -> new IllegalStateException(
-                                "This thread runs no tick, so it has no lock. Only the scheduler's call of a method with @OncePerTick has one."));
+                                "This thread runs no tick, so it has no lock. Only the scheduler's call of a method with @OncePerTick has one. In a unit test, use CurrentTick.runAs."));
     }
 
     /**
@@ -40,20 +67,20 @@ public final class CurrentTick {
      * @throws LeaseLostException if the lock is lost
      */
     public static void assertLocked() {
-        Lease lease = get().run.lease();
-        lease.loss().ifPresent(loss -> {
-            throw new LeaseLostException(lease.resources(), loss);
+        CurrentTick tick = get();
+        tick.loss.get().ifPresent(loss -> {
+            throw new LeaseLostException(List.of(tick.job), loss);
         });
     }
 
     /** Returns the name of the job and of its lock. */
     public String job() {
-        return run.lease().resources().get(0);
+        return job;
     }
 
     /** Returns the tick, which is the same on all members and in a repeat. */
     public Instant time() {
-        return run.tick();
+        return time;
     }
 
     /**
@@ -62,11 +89,11 @@ public final class CurrentTick {
      * @throws IllegalStateException if fencing is off
      */
     public long fencingToken() {
-        return run.lease().fencingToken();
+        return fencingToken.getAsLong();
     }
 
     /** Returns whether the lock has ended. The method should then stop, because a member will repeat the tick. */
     public boolean isLost() {
-        return !run.lease().isValid();
+        return loss.get().isPresent();
     }
 }

@@ -4,8 +4,11 @@ package io.camelredlock.springboot;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import io.camelredlock.component.RedlockComponent;
+import java.util.Locale;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -19,6 +22,8 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnClass(CamelAutoConfiguration.class)
 final class PropertyCheckAutoConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PropertyCheckAutoConfiguration.class);
 
     private PropertyCheckAutoConfiguration() {}
 
@@ -36,7 +41,22 @@ final class PropertyCheckAutoConfiguration {
                     RedlockClusterProperties.PREFIX,
                     new RedlockClusterService(),
                     new RedlockClusterServiceConfigurer());
+            warnOfShortPrefix(environment);
+            new SpringDataSettings(beans, environment).warnOfDefaultPool();
         };
+    }
+
+    private static void warnOfShortPrefix(Environment environment) {
+        boolean isComponent = environment.containsProperty(RedlockComponentProperties.PREFIX + ".nodes")
+                || environment.containsProperty(RedlockComponentProperties.PREFIX + ".nodes[0]");
+        String word = isComponent ? "component" : "cluster";
+        SpringOptions.all(environment, "camel.redlock")
+                .forEach(name -> LOG.warn(
+                        "{} has no effect. Write {} instead",
+                        name,
+                        name.replaceFirst(
+                                "(?i)^camel(.)",
+                                "$0" + (name.startsWith("CAMEL") ? word.toUpperCase(Locale.ROOT) : word) + "$1")));
     }
 
     /** A configurer warns of a name that it does not know, and names the nearest option. */

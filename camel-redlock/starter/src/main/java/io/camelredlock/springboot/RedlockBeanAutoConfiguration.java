@@ -2,12 +2,14 @@
 package io.camelredlock.springboot;
 
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.springboot.internal.engine.EngineOwner;
+import io.camelredlock.springboot.internal.engine.OverlookedBeans;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.support.jsse.GlobalSSLContextParametersSupplier;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
@@ -41,6 +43,7 @@ final class RedlockBeanAutoConfiguration {
     @Lazy
     @Fallback
     Redlock camelRedlockEngine(
+            EngineOwner owner,
             CamelContext context,
             ObjectProvider<RedlockClusterService> services,
             ObjectProvider<GlobalSSLContextParametersSupplier> globalTls) {
@@ -48,14 +51,17 @@ final class RedlockBeanAutoConfiguration {
         if (context.getSSLContextParameters() == null) {
             globalTls.ifUnique(tls -> context.setSSLContextParameters(tls.get()));
         }
-        RedlockClusterService service = services.getIfUnique();
-        if (service != null) {
-            ServiceRegistrationAutoConfiguration.add(service, context);
-            return service.redlock();
-        }
-        RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
-        component.start();
-        return component.redlock();
+        return owner.open(context, services.getIfUnique());
+    }
+
+    @Bean
+    EngineOwner redlockEngineOwner() {
+        return new EngineOwner();
+    }
+
+    @Bean
+    SmartInitializingSingleton redlockOverlookedBeans(ConfigurableListableBeanFactory beans) {
+        return () -> beans.getBeanProvider(CamelContext.class).ifUnique(new OverlookedBeans(beans, NAME)::addTo);
     }
 
     @Bean

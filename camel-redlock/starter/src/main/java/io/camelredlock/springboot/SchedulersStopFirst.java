@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
@@ -17,6 +18,7 @@ final class SchedulersStopFirst implements SmartLifecycle {
 
     private final ConfigurableListableBeanFactory beans;
     private final String engineBean;
+    private volatile List<SmartLifecycle> paused = List.of();
     private volatile boolean running;
 
     SchedulersStopFirst(ConfigurableListableBeanFactory beans, String engineBean) {
@@ -24,8 +26,11 @@ final class SchedulersStopFirst implements SmartLifecycle {
         this.engineBean = engineBean;
     }
 
+    /** After a checkpoint, Spring starts only the beans that it has stopped itself. */
     @Override
     public void start() {
+        paused.stream().filter(scheduler -> !scheduler.isRunning()).forEach(SmartLifecycle::start);
+        paused = List.of();
         running = true;
     }
 
@@ -39,7 +44,9 @@ final class SchedulersStopFirst implements SmartLifecycle {
     @SuppressWarnings("FutureReturnValueIgnored") // None of these futures fails.
     public void stop(Runnable callback) {
         stop();
-        CompletableFuture.allOf(schedulers().map(SchedulersStopFirst::stopped).toArray(CompletableFuture<?>[]::new))
+        paused = schedulers().toList();
+        CompletableFuture.allOf(
+                        paused.stream().map(SchedulersStopFirst::stopped).toArray(CompletableFuture<?>[]::new))
                 .thenRun(callback);
     }
 

@@ -2,9 +2,9 @@
 package io.camelredlock.springboot;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.springboot.internal.engine.EngineOwner;
 import java.util.List;
 import org.apache.camel.CamelContext;
-import org.apache.camel.RuntimeCamelException;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -24,16 +24,6 @@ final class ServiceRegistrationAutoConfiguration {
     @Bean
     SmartInitializingSingleton redlockClusterServiceRegistration(
             ObjectProvider<CamelContext> contexts, List<RedlockClusterService> services) {
-        return () -> contexts.ifUnique(context -> services.forEach(service -> add(service, context)));
-    }
-
-    static void add(RedlockClusterService service, CamelContext context) {
-        try {
-            if (!context.hasService(service)) {
-                context.addService(service);
-            }
-        } catch (Exception failed) {
-            throw RuntimeCamelException.wrapRuntimeException(failed);
-        }
+        return () -> contexts.ifUnique(context -> services.forEach(service -> EngineOwner.add(service, context)));
     }
 }

@@ -53,6 +53,15 @@ final class SpringOptions {
                 .distinct();
     }
 
+    /** Returns all properties and variables below the prefix, as the user wrote them. */
+    static Stream<String> all(Environment environment, String prefix) {
+        ConfigurationPropertyName root = ConfigurationPropertyName.of(prefix);
+        return sources(environment)
+                .flatMap(source -> properties(source, root))
+                .map(SpringOptions::asWritten)
+                .distinct();
+    }
+
     /** Returns the properties below the prefix that set a text or a partition, and that no other source overrides. */
     static Stream<ConfigurationProperty> texts(Environment environment, String prefix, Class<?> owner) {
         ConfigurationPropertyName root = ConfigurationPropertyName.of(prefix);

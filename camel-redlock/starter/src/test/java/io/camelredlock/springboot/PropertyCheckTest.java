@@ -57,6 +57,22 @@ final class PropertyCheckTest {
     }
 
     @Test
+    void namesThePropertyForAShortPrefixAndThePlaceForAnOptionOfOneLock(CapturedOutput log) {
+        withVariables(Map.of("CAMEL_REDLOCK_PASSWORD", "sesame"))
+                .withPropertyValues("camel.redlock.ttl=5s", "camel.cluster.redlock.hold-until-commit=false")
+                .run(context -> assertThat(context).hasNotFailed());
+        application
+                .withPropertyValues("camel.redlock.timeout=5s", "camel.component.redlock.nodes=embedded")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log.getAll())
+                .containsOnlyOnce("camel.redlock.ttl has no effect. Write camel.cluster.redlock.ttl")
+                .contains("Write CAMEL_CLUSTER_REDLOCK_PASSWORD", "Write camel.component.redlock.timeout")
+                .containsPattern("hold-until-commit is not an option.*on the redlock: endpoint")
+                .doesNotContain("sesame");
+    }
+
+    @Test
     void acceptsEveryOptionInEverySpelling(CapturedOutput log) throws Exception {
         String[] keys = Stream.of(
                         CatalogOption.ofService().stream().map(option -> option.key(RedlockClusterProperties.PREFIX)),

@@ -22,7 +22,19 @@ final class UnknownOption {
             "prefix|namespace", "keyPrefix");
 
     private static final Set<String> MAPS = Set.of("attributes", "partitions");
-    private static final Set<String> OF_ONE_LOCK = Set.of("maxhold", "onlost");
+    private static final Set<String> OF_ONE_LOCK =
+            Set.of("maxhold", "onlost", "holduntilcommit", "minhold", "permits", "failifnotacquired", "synchronous");
+    private static final Set<String> OF_ONE_ENDPOINT = Set.of(
+            "lockname",
+            "operation",
+            "separator",
+            "period",
+            "catchup",
+            "extendby",
+            "handoverttl",
+            "handoverheader",
+            "scope",
+            "initialevent");
 
     private UnknownOption() {}
 
@@ -34,8 +46,9 @@ final class UnknownOption {
         if (MAPS.contains(nearest)) {
             return message + ".NAME";
         }
-        if (OF_ONE_LOCK.contains(typed)) {
-            return message + ", but you can set this one for each lock, on the redlock: endpoint or the RedlockPolicy";
+        if (OF_ONE_LOCK.contains(typed) || OF_ONE_ENDPOINT.contains(typed)) {
+            return message + ", but you can set this one for each lock, on the redlock: endpoint"
+                    + (OF_ONE_LOCK.contains(typed) ? " or the RedlockPolicy" : "");
         }
         return nearest.equals("nodes")
                 ? message + ", which takes host:port or a URL such as rediss://host:6379"

@@ -99,7 +99,7 @@ public final class PeerModes {
         }
         boolean isBesideConfirmed = hasJoinedConfirmed && nowNanos - confirmedNanos <= memoryNanos + lag.toNanos();
         return isBesideConfirmed
-                ? Optional.of(new Confirmation(checkedNanos, lag, "this member does not use takeover=confirmed"))
+                ? Optional.of(new Confirmation(checkedNanos, lag, "this member does not use takeover=rollCall"))
                 : Optional.empty();
     }
 }

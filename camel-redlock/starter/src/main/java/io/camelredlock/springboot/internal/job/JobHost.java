@@ -4,12 +4,15 @@ package io.camelredlock.springboot.internal.job;
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.ScheduledJob;
+import io.camelredlock.springboot.internal.engine.CurrentEngine;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
 
@@ -21,7 +24,10 @@ import org.springframework.scheduling.TaskScheduler;
  */
 final class JobHost {
 
+    private static final Logger LOG = LoggerFactory.getLogger(JobHost.class);
+
     private final ConfigurableListableBeanFactory beans;
+    private final CurrentEngine current;
     private final AtomicInteger threads = new AtomicInteger();
     private volatile CompletableFuture<Boolean> unneeded = CompletableFuture.completedFuture(true);
     private volatile @Nullable Redlock engine;
@@ -31,19 +37,21 @@ final class JobHost {
 
     JobHost(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+        this.current = new CurrentEngine(beans);
     }
 
     Redlock engine(JobMethod neededBy) {
-        Redlock found = engine;
-        if (found == null) {
-            found = beans.getBeanProvider(Redlock.class).getIfUnique();
-            if (found == null) {
-                throw new IllegalStateException(
-                        "@OncePerTick on " + neededBy
-                                + " needs one Redlock engine, or every member would run it. Set camel.cluster.redlock.nodes, and remove camel.cluster.redlock.enabled=false. Without a Redis, set nodes=embedded, or turn the job off with cron=\"-\". If there are several engines, mark one as @Primary.");
-            }
+        Redlock found = current.find()
+                .orElseThrow(() -> new IllegalStateException("@OncePerTick on " + neededBy
+                        + " needs one Redlock engine, or every member would run it. " + CurrentEngine.ADVICE
+                        + " Without a Redis, set nodes=embedded, or turn the job off with cron=\"-\"."));
+        if (!found.equals(engine)) {
             camel = beans.getBeanProvider(CamelContext.class).getIfUnique();
             engine = found;
+            if (CurrentEngine.isMock(found)) {
+                LOG.warn(
+                        "The Redlock bean is a mock, so the scheduler runs no method with @OncePerTick. Call the method inside CurrentTick.runAs, or replace the mock with camel.cluster.redlock.nodes=embedded.");
+            }
         }
         return found;
     }

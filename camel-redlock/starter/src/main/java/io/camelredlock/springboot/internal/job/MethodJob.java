@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.job;
 
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.core.recipes.Schedule;
 import io.camelredlock.core.recipes.ScheduledJob;
+import io.camelredlock.springboot.internal.engine.CurrentEngine;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
@@ -24,10 +27,11 @@ final class MethodJob {
     private final Supplier<List<Task>> standIns;
     private final AtomicReference<@Nullable CompletableFuture<Started>> started = new AtomicReference<>();
     private final AtomicReference<Instant> previous = new AtomicReference<>(Instant.EPOCH);
+    private final AtomicBoolean firedWhileStopped = new AtomicBoolean();
     private volatile List<Task> registered = List.of();
     private volatile boolean isDestroyed;
 
-    private record Started(ScheduledJob job, Schedule schedule, Runnable unregister) {}
+    private record Started(Redlock engine, ScheduledJob job, Schedule schedule, Runnable unregister) {}
 
     /** {@code standIns} serve if a lazy bean fires before Spring lists its tasks, or if the application disguises them. */
     MethodJob(JobMethod method, SpringScheduling spring, JobHost host, Supplier<List<Task>> standIns) {
@@ -65,12 +69,21 @@ final class MethodJob {
     }
 
     private boolean fire(MethodInvocation call) throws Exception {
+        firedWhileStopped.set(true); // first, so that either this call sees a start, or the start sees this call
         if (!host.isRunning() || isDestroyed) {
             return false;
         }
-        Instant now = Instant.ofEpochMilli(host.engine(method).ticker().wallMillis());
+        firedWhileStopped.set(false);
+        Redlock engine = host.engine(method);
+        if (CurrentEngine.isMock(engine)) {
+            return false;
+        }
+        Instant now = Instant.ofEpochMilli(engine.ticker().wallMillis());
         host.enter();
         try {
+            if (!start().engine().equals(engine)) {
+                stop(); // Camel has restarted without Spring.
+            }
             Started present = start();
             Instant tick = previous.updateAndGet(before -> present.schedule().tickAt(now, before));
             return present.job().runHere(tick, run -> proceed(call, run));
@@ -105,9 +118,13 @@ final class MethodJob {
         });
     }
 
+    /** At a restart, a scheduler may resume and fire before the jobs start. */
     void startIfScheduled() {
-        if (isScheduled()) {
+        if (isScheduled() && !CurrentEngine.isMock(host.engine(method))) {
             start();
+            if (firedWhileStopped.getAndSet(false)) {
+                queue(tasks().get(0).getRunnable());
+            }
         }
     }
 
@@ -137,10 +154,11 @@ final class MethodJob {
                             + ", but @OncePerTick finds no schedule for it. Give its @Scheduled a cron, fixedRate or fixedDelay.");
         }
         Schedule schedule = spring.scheduleOf(tasks());
-        ScheduledJob job = method.createJob(host.engine(method), schedule);
+        Redlock engine = host.engine(method);
+        ScheduledJob job = method.createJob(engine, schedule);
         Runnable unregister = host.register(job, method);
         job.watch(this::queue, this::runLate, host::isReady);
-        return new Started(job, schedule, unregister);
+        return new Started(engine, job, schedule, unregister);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a job that failed to start has nothing to stop
