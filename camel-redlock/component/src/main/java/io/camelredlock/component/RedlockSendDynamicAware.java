@@ -2,6 +2,7 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.lock.LockName;
+import io.camelredlock.component.internal.outline.Uris;
 import java.util.Map;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
@@ -75,16 +76,8 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
     private record Written(String uri, String options, boolean dynamic) {
 
         static Written of(String uri, String resolved) {
-            int depth = 0;
-            for (int at = 0; at < resolved.length(); at++) {
-                char c = resolved.charAt(at);
-                depth += c == '{' ? 1 : c == '}' ? -1 : 0;
-                if (c == '?' && depth == 0) {
-                    String options = resolved.substring(at);
-                    return new Written(uri, options, options.contains("${") || options.contains("$simple{"));
-                }
-            }
-            return new Written(uri, "", false);
+            String options = Uris.optionsOf(resolved);
+            return new Written(uri, options, options.contains("${") || options.contains("$simple{"));
         }
 
         String options(Exchange exchange) {

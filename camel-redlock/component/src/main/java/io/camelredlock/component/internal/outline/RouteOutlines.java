@@ -134,6 +134,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
         }
         for (Route route : added) {
             Optional.ofNullable(byRoute.get(route)).ifPresent(Entry::read);
+            find(route).ifPresent(outline -> outline.warn(LOG, StartWarnings.of(outline)));
         }
     }
 
@@ -165,6 +166,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
             try {
                 Step read = reader.read(definition, hasSteps ? created : null);
                 root = read;
+                Optional.ofNullable(created).ifPresent(reader.flagsOf(definition, read)::attachTo);
                 moveTo(Uris.addressOf(context, reader.sourceOf(definition, created)));
                 if (read.nested().anyMatch(Step::takesLease)) {
                     hasLeases = true;

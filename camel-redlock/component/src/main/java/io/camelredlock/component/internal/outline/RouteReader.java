@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.outline;
 
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.internal.routes.Endpoints;
+import io.camelredlock.component.internal.routes.RouteFlags;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Processor;
 import org.apache.camel.Route;
 import org.apache.camel.builder.EndpointProducerBuilder;
+import org.apache.camel.model.AggregateDefinition;
 import org.apache.camel.model.CircuitBreakerDefinition;
 import org.apache.camel.model.EnrichDefinition;
 import org.apache.camel.model.ExpressionNode;
@@ -69,6 +71,25 @@ final class RouteReader {
         return new Step(definition, null, handler, List.of(), List.of(), childrenOf(definition, byId), routesAt);
     }
 
+    RouteFlags flagsOf(RouteDefinition definition, Step root) {
+        Map<String, Boolean> forcing = new HashMap<>();
+        root.nested().forEach(step -> {
+            if (step.definition instanceof AggregateDefinition aggregate) {
+                String forces = resolve(aggregate.getForceCompletionOnStop());
+                if (!forces.contains("{{") || forces.startsWith("{{?")) { // an optional placeholder may stay unset
+                    forcing.put(idOf(aggregate), Boolean.parseBoolean(forces));
+                }
+            }
+        });
+        return new RouteFlags(!resolve(definition.getAutoStartup()).equalsIgnoreCase("false"), forcing);
+    }
+
+    /** Returns the id with the prefix of its route, but never creates one. */
+    private String idOf(ProcessorDefinition<?> step) {
+        NodeIdFactory ids = context.getCamelContextExtension().getContextPlugin(NodeIdFactory.class);
+        return step.getId() == null ? "" : step.idOrCreate(ids);
+    }
+
     Step.Target sourceOf(RouteDefinition definition, @Nullable Route route) {
         return route == null
                 ? new Step.Target(resolve(definition.getEndpointUrl()), null)
@@ -76,10 +97,9 @@ final class RouteReader {
     }
 
     private List<Step> childrenOf(ProcessorDefinition<?> parent, Map<String, Queue<Processor>> byId) {
-        NodeIdFactory ids = context.getCamelContextExtension().getContextPlugin(NodeIdFactory.class);
         List<Step> children = new ArrayList<>();
         for (ProcessorDefinition<?> step : outputsOf(parent)) {
-            Queue<Processor> namesakes = step.getId() == null ? null : byId.get(step.idOrCreate(ids));
+            Queue<Processor> namesakes = byId.get(idOf(step));
             Processor processor = namesakes == null ? null : namesakes.poll();
             Object bean = processor instanceof IdempotentConsumer once
                     ? once.getIdempotentRepository()

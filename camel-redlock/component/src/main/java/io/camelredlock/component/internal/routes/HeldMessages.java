@@ -55,7 +55,7 @@ final class HeldMessages {
     }
 
     private Set<String> groupsToForce(AggregateProcessor aggregator) {
-        Set<String> groups = forces.computeIfAbsent(aggregator, first -> RouteModel.forcesCompletion(route, first))
+        Set<String> groups = forces.computeIfAbsent(aggregator, first -> RouteFlags.forcesCompletion(route, first))
                 ? aggregator.getAggregationRepository().getKeys()
                 : null;
         return groups == null ? Set.of() : groups;

@@ -89,7 +89,7 @@ public final class NamespaceRoutes {
     static boolean startsByItself(Route route) {
         boolean managed = route.getCamelContext().getRouteController() instanceof SupervisingRouteController
                 || route.getRoutePolicyList().stream().anyMatch(NamespaceRoutes::isClusteredPolicy);
-        return managed ? RouteModel.hasAutoStartup(route) : !Boolean.FALSE.equals(route.isAutoStartup());
+        return managed ? RouteFlags.of(route).autoStartup() : !Boolean.FALSE.equals(route.isAutoStartup());
     }
 
     /** A separate class, so that it is loaded only if camel-cluster is present. */

@@ -34,28 +34,15 @@ public final class RouteIndex extends LifecycleStrategySupport {
     /** Lists the routes that the context has already, and follows its changes from now on. */
     public void addTo(CamelContext context) {
         context.addLifecycleStrategy(this);
-        rememberModels(context.getRoutes());
         synchronized (this) {
             onRoutesRemove(List.copyOf(namespaces.keySet()));
-            index(context.getRoutes());
+            onRoutesAdd(context.getRoutes());
         }
     }
 
     /** Camel calls this before each start of a route. */
     @Override
-    public void onRoutesAdd(Collection<Route> added) {
-        rememberModels(added);
-        index(added);
-    }
-
-    /** Runs without the lock, because it resolves the application's properties. */
-    private static void rememberModels(Collection<Route> added) {
-        added.stream()
-                .filter(route -> NamespaceRoutes.namespacesOf(route).findAny().isPresent())
-                .forEach(RouteModel::remember);
-    }
-
-    private synchronized void index(Collection<Route> added) {
+    public synchronized void onRoutesAdd(Collection<Route> added) {
         onRoutesRemove(added);
         for (Route route : added) {
             List<String> ofRoute =

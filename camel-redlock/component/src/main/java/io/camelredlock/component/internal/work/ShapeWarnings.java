@@ -2,8 +2,6 @@
 package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.internal.monitor.SafeText;
-import io.camelredlock.component.internal.routes.Endpoints;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -31,19 +29,6 @@ public final class ShapeWarnings extends LifecycleStrategySupport {
 
     private static Set<Route> routes() {
         return Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-    }
-
-    /** Camel starts the source of a Kamelet as a route of its own, which master: does not control. */
-    @Override
-    public void onRoutesAdd(Collection<Route> routes) {
-        for (Route route : routes) {
-            if (Endpoints.isMaster(route) && Endpoints.isOf(route.getEndpoint(), "kamelet")) {
-                LOG.warn(
-                        "Route '{}' has a Kamelet behind master:, but Camel runs the source of a Kamelet on every"
-                                + " member. Put master: into the from of the Kamelet instead",
-                        route.getRouteId());
-            }
-        }
     }
 
     static void lockEndsWithKamelet(Route route) {

@@ -134,7 +134,7 @@ final class RouteGuessesIT extends TwoMembers {
         for (Route route : a.context.getRoutes()) {
             assertThat(route.getServices())
                     .filteredOn(AggregateProcessor.class::isInstance)
-                    .map(step -> RouteModel.forcesCompletion(route, (AggregateProcessor) step))
+                    .map(step -> RouteFlags.forcesCompletion(route, (AggregateProcessor) step))
                     .containsExactly(false, forces);
         }
         assertThat(log.text()).doesNotContain("Cannot tell");
