@@ -12,7 +12,8 @@ final class StartWarnings {
 
     static List<String> of(RouteOutline outline) {
         List<String> warnings = new ArrayList<>();
-        if (Endpoints.isMaster(outline.route()) && Endpoints.isOf(outline.route().getEndpoint(), "kamelet")) {
+        if (Endpoints.isMaster(outline.route())
+                && Endpoints.isOf(outline.route().getEndpoint(), "kamelet")) {
             warnings.add("has a Kamelet behind master:, but Camel runs the source of a Kamelet on every member."
                     + " Put master: into the from of the Kamelet instead");
         }

@@ -25,6 +25,8 @@ final class StartWarningsTest extends WithoutRedis {
             r.from(from).log("polled");
         });
 
-        assertThat(StartWarnings.of(outline)).hasSize(warnings).allMatch(text -> text.contains("Kamelet behind master:"));
+        assertThat(StartWarnings.of(outline))
+                .hasSize(warnings)
+                .allMatch(text -> text.contains("Kamelet behind master:"));
     }
 }
