@@ -56,6 +56,12 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
             javaType = "java.time.Duration")
     private @Nullable Long timeout;
 
+    @Metadata(
+            description =
+                    "Whether a key is done at the end of its idempotentConsumer block, even if its exchange or transaction fails later. Only for effects that no rollback undoes.",
+            defaultValue = "false")
+    private boolean markAfterBlock;
+
     @Metadata(description = "The name of the redlock component.", defaultValue = "redlock", label = "advanced")
     private String component = "redlock";
 
@@ -164,7 +170,11 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
                     this + " has no CamelContext: bind it in Camel's registry, or call setCamelContext");
         }
         RepositorySettings settings = new RepositorySettings(
-                context.resolvePropertyPlaceholders(name), retention, maxHold, timeout == null ? maxHold : timeout);
+                context.resolvePropertyPlaceholders(name),
+                retention,
+                maxHold,
+                timeout == null ? maxHold : timeout,
+                markAfterBlock);
         RedlockComponent redlock =
                 context.getComponent(context.resolvePropertyPlaceholders(component), RedlockComponent.class);
         if (redlock.isInit()) {
@@ -221,6 +231,18 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
     /** Sets how long a message waits for its key, in milliseconds; null for {@code maxHold}. */
     public void setTimeout(@Nullable Long timeout) {
         this.timeout = timeout;
+    }
+
+    public boolean isMarkAfterBlock() {
+        return markAfterBlock;
+    }
+
+    /**
+     * Sets whether a key is done at the end of its block. Use it for effects that no rollback undoes, such as a mail.
+     * Work that a rollback does undo would be lost, because it does not run again.
+     */
+    public void setMarkAfterBlock(boolean markAfterBlock) {
+        this.markAfterBlock = markAfterBlock;
     }
 
     public String getComponent() {

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.key;
 
 import io.camelredlock.component.internal.steps.WorkEndSteps;
+import io.camelredlock.component.internal.work.Transactions;
 import io.camelredlock.component.internal.work.WorkEnd;
 import io.camelredlock.core.recipes.Once;
 import org.apache.camel.Exchange;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageKey extends TakenKey {
 
+    private final boolean markAfterBlock;
+    private final boolean isInTransaction;
     private volatile @Nullable WorkEnd work;
     private volatile WorkEndSteps.@Nullable Block steps;
     private volatile boolean unwritten;
@@ -27,8 +30,10 @@ final class MessageKey extends TakenKey {
     /** The id of the exchange whose completions Camel has begun to run, with this one among them. */
     private volatile @Nullable String completedBy;
 
-    MessageKey(String key, Once.Claim claim, Exchange owner) {
+    MessageKey(String key, Once.Claim claim, Exchange owner, boolean markAfterBlock) {
         super(key, claim, owner);
+        this.markAfterBlock = markAfterBlock;
+        isInTransaction = Transactions.isOpen(owner);
         unit = owner.getUnitOfWork();
     }
 
@@ -36,11 +41,21 @@ final class MessageKey extends TakenKey {
     void begin(Exchange owner, WorkEndSteps.Block block, Endings endings) {
         steps = block;
         WorkEnd.Listener atEnd = atEnd(block.isRemoveOnFailure(), endings);
-        work = block.begin(owner, (outcome, failure) -> {
+        WorkEnd begun = block.begin(owner, (outcome, failure) -> {
             if (block.equals(steps)) { // otherwise a retry has taken the key over
                 atEnd.ended(outcome, failure);
             }
         });
+        work = begun;
+        if (markAfterBlock) {
+            begun.endWithBlock();
+        }
+    }
+
+    /** Whether {@code markAfterBlock} would have marked the key by now, in spite of its transaction. */
+    boolean hasPassedBlockInTransaction() {
+        WorkEnd begun = work;
+        return isInTransaction && !markAfterBlock && begun != null && begun.hasPassedBlock();
     }
 
     /** With {@code removeOnFailure=false}, Camel would skip a retry as a duplicate and hide the failure. */

@@ -39,6 +39,7 @@ public final class RepositoryKeys {
     private final Supplier<CamelEngine> engine;
     private final ComponentLocks locks;
     private final TakenKey.Endings endings = new KeyEndings();
+    private final AtomicBoolean hasWarnedOfRepeat = new AtomicBoolean();
     private final AtomicBoolean pollsFail = new AtomicBoolean();
     private final DefaultTextWarning defaultText = new DefaultTextWarning();
     private final TakenKeys taken;
@@ -108,7 +109,7 @@ public final class RepositoryKeys {
             engine.get().counters().count(Event.DUPLICATE, name());
             return false;
         }
-        MessageKey own = new MessageKey(key, claim.get(), exchange);
+        MessageKey own = new MessageKey(key, claim.get(), exchange, settings.markAfterBlock());
         keep(own, exchange);
         // Other callers remove a failed key themselves, or want it to count as done.
         block.ifPresentOrElse(steps -> own.begin(exchange, steps, endings), () -> own.begin(exchange, false, endings));
@@ -193,7 +194,7 @@ public final class RepositoryKeys {
         }
         Optional<Once.Claim> claim = once().tryBegin(key);
         if (claim.isPresent() && owner != null) {
-            MessageKey own = new MessageKey(key, claim.get(), owner);
+            MessageKey own = new MessageKey(key, claim.get(), owner, false);
             keep(own, owner);
             own.begin(owner, true, endings);
         } else if (claim.isPresent()) {
@@ -244,7 +245,7 @@ public final class RepositoryKeys {
 
         @Override
         public boolean release(TakenKey own) {
-            boolean open = taken.drop(own);
+            boolean open = dropUnmarked(own);
             if (open) {
                 own.free();
             }
@@ -265,7 +266,7 @@ public final class RepositoryKeys {
 
         @Override
         public void releaseInBatch(TakenKey own) {
-            if (taken.drop(own)) {
+            if (dropUnmarked(own)) {
                 KeyBatch.free(own.claim());
             }
         }
@@ -273,10 +274,25 @@ public final class RepositoryKeys {
         @Override
         public void releaseAll(Predicate<TakenKey> chosen) {
             Once.closeAll(taken.all(chosen).stream()
-                    .filter(taken::drop)
+                    .filter(RepositoryKeys.this::dropUnmarked)
                     .map(TakenKey::claim)
                     .toList());
         }
+    }
+
+    private boolean dropUnmarked(TakenKey own) {
+        boolean open = taken.drop(own);
+        if (open
+                && own instanceof MessageKey key
+                && key.hasPassedBlockInTransaction()
+                && key.isHeld()
+                && !hasWarnedOfRepeat.getAndSet(true)) {
+            LOG.warn(
+                    "Repository '{}' frees a key whose block has succeeded, because the work around it failed in a transaction."
+                            + " The block will run again. If no rollback undoes its effect, as with a mail, set markAfterBlock=true on the repository. This is logged once",
+                    name());
+        }
+        return open;
     }
 
     private void countUnwritten() {

@@ -89,6 +89,9 @@ public final class WorkEnd {
     /** Whether Camel has begun to run the completions. */
     private volatile boolean completing;
 
+    private volatile boolean endsWithBlock;
+    private volatile boolean hasPassedBlock;
+
     private WorkEnd(Exchange exchange, Listener listener, boolean confined) {
         this.exchangeId = exchange.getExchangeId();
         this.listener = listener;
@@ -246,8 +249,27 @@ public final class WorkEnd {
      *     which may still retry
      */
     public void leaveBlock(Exchange exchange, boolean failureIsFinal) {
-        // In onCompletion, Camel is already running the completions, and ignores new ones.
-        change(state -> state.leaveBlock(verdictOf(exchange), failureIsFinal, Handlers.isInCompletion(exchange)));
+        change(state -> {
+            WorkMachine.Verdict shown = verdictOf(exchange);
+            hasPassedBlock = shown.isDone();
+            // In onCompletion, Camel is already running the completions, and ignores new ones.
+            state.leaveBlock(
+                    shown, failureIsFinal, (endsWithBlock && shown.isDone()) || Handlers.isInCompletion(exchange));
+        });
+    }
+
+    /**
+     * Makes the work independent of its transaction and of the steps after its block. It still waits for a copy that the
+     * block has handed it to. Call this right after {@link #ofBlock}.
+     */
+    public void endWithBlock() {
+        endsWithBlock = true;
+        change(state -> state.stopWaiting(Thread.currentThread(), false));
+    }
+
+    /** Whether the exchange has left the block without a failure. */
+    public boolean hasPassedBlock() {
+        return hasPassedBlock;
     }
 
     /**
