@@ -174,6 +174,25 @@ class DeadMemberTest {
         assertThat(newcomer.holds()).isFalse();
     }
 
+    /** The clock steps back and forth between two samples, so a new line looks old. */
+    @Test
+    void runningMemberTrustsNoDate() {
+        Contender rival = admitted();
+        Contender holder = locking(admitted());
+        scene.server().stepClock(Duration.ofMinutes(-1));
+        holder.link(0).check();
+        scene.pass(5);
+        holder.link(0).down(true);
+        scene.server().stepClock(Duration.ofMinutes(1));
+        scene.pass(2_100);
+        scene.server().flush();
+        rival.link(0).check();
+        scene.pass(10);
+
+        assertThat(locking(rival).holds()).isFalse();
+        assertThat(holder.holds()).isTrue();
+    }
+
     @Test
     void datesProveNothingAfterAStep() {
         Contender silent = withoutCalls(admitted());
