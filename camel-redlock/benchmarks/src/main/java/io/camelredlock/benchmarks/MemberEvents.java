@@ -74,8 +74,8 @@ final class MemberEvents {
     }
 
     private void kills() throws InterruptedException {
-runUntilServed("warm-up", WHOLE_WAIT);
-rows.clear();
+        runUntilServed("warm-up", WHOLE_WAIT);
+        rows.clear();
         killOnlyMember();
         runUntilServed("restart after a kill", WHOLE_WAIT);
         killOnlyMember();

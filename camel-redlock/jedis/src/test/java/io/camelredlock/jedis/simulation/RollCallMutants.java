@@ -236,8 +236,13 @@ final class RollCallMutants {
                     "sinceNanos.isEmpty()",
                     "false",
                     "DeadMemberTest#randomCrashesCauseNoNeedlessWait"),
-            new Mutation("S-P7 every roll counts by its dates", "Silences", "sinceNanos.isEmpty()", "!sinceNanos.containsKey(line)", "DeadMemberTest#runningMemberTrustsNoDate"),
-new Mutation(
+            new Mutation(
+                    "S-P7 every roll counts by its dates",
+                    "Silences",
+                    "sinceNanos.isEmpty()",
+                    "!sinceNanos.containsKey(line)",
+                    "DeadMemberTest#runningMemberTrustsNoDate"),
+            new Mutation(
                     "S-P7 the oldest line counts",
                     "Silences",
                     "Validity::later",
