@@ -53,11 +53,11 @@ public record Leadership(String namespace, Supplier<OptionalLong> token) {
 
     /**
      * Waits until Camel begins to stop the consumer of a former leader. A broker redelivers at once, and would otherwise use up
-     * the deliveries of a good message within milliseconds.
+     * the deliveries of a good message within milliseconds. A poller would set the rest of its batch aside.
      */
     public static void pauseBeforeRefusal(Route route) {
         if (NamespaceRoutes.stopsWithLeadership(route)
-                && ConsumerTable.profileOf(route.getEndpoint()).has(Trait.PUSHED)) {
+                && ConsumerTable.profileOf(route.getEndpoint()).has(Trait.CAN_WAIT)) {
             Object consumer = Endpoints.isMaster(route) ? MasterRoute.delegateOf(route) : route.getConsumer();
             Tasks.foregroundTask()
                     .withName("RedlockRefusal")
