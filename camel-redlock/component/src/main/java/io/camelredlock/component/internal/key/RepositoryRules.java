@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import static io.camelredlock.component.internal.routes.Endpoints.option;
 
 import io.camelredlock.component.internal.outline.RouteOutline;
@@ -61,7 +63,7 @@ record RepositoryRules(IdempotentRepository repository, long maxHold, RouteOutli
 
     /** Whether the consumer commits a transaction after its route, of which the repository learns nothing. */
     private static boolean commitsUnseen(Endpoint consumer) {
-        return Boolean.TRUE.equals(option(consumer, "transacted"))
+        return ConsumerTable.profileOf(consumer).has(Trait.SHARES_SESSION)
                 && !Transactions.areReportedBy(option(consumer, "transactionManager"));
     }
 

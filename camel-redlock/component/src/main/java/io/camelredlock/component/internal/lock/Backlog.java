@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.steps.StepErrors;
 import org.apache.camel.Endpoint;
@@ -10,19 +12,14 @@ import org.apache.camel.support.ScheduledPollEndpoint;
 /**
  * Keeps a backlog in its queue, folder or table while the permits are taken. A consumer whose thread is freed would pull
  * in all its work, which would then time out together. So its thread stays until the exchange has a permit, and the
- * work still runs on a route thread. Other consumers, such as HTTP servers, are never held back.
+ * work still runs on a route thread. Other consumers, such as HTTP servers, are never paused.
  */
 final class Backlog {
 
     private Backlog() {}
 
     /** Ask before the step. An exchange that has passed another lock step may have left the consumer's thread. */
-    static boolean holdsBack(LockSettings settings, Exchange exchange) {
-        if (settings.getPermits() <= 1 || StepErrors.hasMetLock(exchange)) {
-            return false;
-        }
-        Endpoint from = exchange.getFromEndpoint();
-        return from != null
-                && (Endpoints.sourceOf(from) instanceof ScheduledPollEndpoint || Endpoints.isOf(from, "seda"));
+    static boolean pausesConsumer(LockSettings settings, Exchange exchange) {
+        return settings.getPermits() > 1 && !StepErrors.hasMetLock(exchange) && ConsumerTable.has(exchange, Trait.PULLS_BACKLOG);
     }
 }

@@ -58,9 +58,9 @@ public final class LockedBlock extends DelegateAsyncProcessor {
             List<String> names = ResourceNames.of(value, policy.getSeparator(), exchange);
             names.forEach(defaultText::check);
             StepResult.Pending pending = operations.acquire(LockCall.acquire(names, policy), exchange);
-            boolean holdBack =
-                    Backlog.holdsBack(policy, exchange) && names.get(0).equals(policy.getResource());
-            boolean now = AsyncStep.resume(pending, exchange, synchronous, holdBack, threads, sync -> {
+            boolean pauses =
+                    Backlog.pausesConsumer(policy, exchange) && names.get(0).equals(policy.getResource());
+            boolean now = AsyncStep.resume(pending, exchange, synchronous, pauses, threads, sync -> {
                 if (!sync) {
                     enter(names, exchange, callback, false);
                 }

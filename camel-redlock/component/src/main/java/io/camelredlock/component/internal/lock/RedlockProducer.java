@@ -55,9 +55,9 @@ public final class RedlockProducer extends DefaultAsyncProducer {
             call.resources().forEach(defaultText::check);
             Executor threads = locks.resultThreads(synchronous);
             LockOperations operations = new LockOperations(locks, endpoint, threads);
-            boolean holdBack = Backlog.holdsBack(endpoint, exchange) && isFixed;
+            boolean pauses = Backlog.pausesConsumer(endpoint, exchange) && isFixed;
             return AsyncStep.resume(
-                    step.begin(operations, call, exchange), exchange, synchronous, holdBack, threads, callback);
+                    step.begin(operations, call, exchange), exchange, synchronous, pauses, threads, callback);
         } catch (LockNotHeldException | RuntimeException refused) {
             exchange.setException(refused);
             callback.done(true);

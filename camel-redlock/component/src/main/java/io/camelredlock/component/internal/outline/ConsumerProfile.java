@@ -15,7 +15,7 @@ import java.util.Set;
 public record ConsumerProfile(
         Set<Trait> traits, Optional<String> loss, Optional<String> lossWhilePaused, Optional<Deadline> deadline) {
 
-    /** A consumer of an unknown kind has none of these. */
+    /** A consumer without a row has none of these, except that every poller pulls its backlog. */
     public enum Trait {
         /** Nobody waits for its exchanges, so they may be held back during an outage. */
         CAN_WAIT,
@@ -23,12 +23,16 @@ public record ConsumerProfile(
         REDELIVERS,
         /** Its queue is in this JVM. */
         IN_MEMORY,
-        /** A broker sends the next message, or the same one, as soon as an exchange has failed. */
-        PUSHED,
         /** If its thread is freed, it receives an unfinished item a second time. */
         RECEIVES_COPIES,
         /** It opens a transaction on another resource than its broker before the route begins. */
-        OPENS_DATABASE
+        OPENS_DATABASE,
+        /** Its transaction, if it has one, ends right after each exchange. Camel does not mark those as transacted. */
+        ONE_MESSAGE_PER_TRANSACTION,
+        /** What the route sends to the same broker joins its transaction. The producers of {@code sjms:} never do. */
+        SHARES_SESSION,
+        /** If its thread is freed, it pulls in all the work that its source has. */
+        PULLS_BACKLOG
     }
 
     /** The time after which the source delivers an unfinished item again, and its name for a message. */

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
+import java.util.regex.Pattern;
+import org.apache.camel.Exchange;
+import org.apache.camel.support.ScheduledPollEndpoint;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.PULLS_BACKLOG;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.SHARES_SESSION;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.ONE_MESSAGE_PER_TRANSACTION;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.CAN_WAIT;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.IN_MEMORY;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.OPENS_DATABASE;
-import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.PUSHED;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.RECEIVES_COPIES;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.REDELIVERS;
 import static java.util.Map.entry;
@@ -33,7 +38,7 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
 public final class ConsumerTable {
 
     static final Map<String, Consumer<Row>> ROWS = Map.ofEntries(
-            entry("seda", row -> row.add(CAN_WAIT, IN_MEMORY)),
+            entry("seda", row -> row.add(CAN_WAIT, IN_MEMORY, PULLS_BACKLOG)),
             entry("disruptor", row -> row.add(CAN_WAIT, IN_MEMORY)),
             entry("jms", ConsumerTable::jms),
             entry("sjms", row -> broker(row, row.is("acknowledgementMode", "CLIENT_ACKNOWLEDGE"), false)),
@@ -53,6 +58,8 @@ public final class ConsumerTable {
             entry("paho", row -> mqtt(row, "cleanSession")),
             entry("paho.mqtt5", row -> mqtt(row, "cleanStart")));
 
+    private static final Pattern NO_QUEUE = Pattern.compile("[^:]+:(//)?(topic|temp[\\w-]*):.*");
+    private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,14}");
     private static final String BAD_INPUT = ", and handle bad input with an onException for its own exception";
 
     /** With these options, Camel commits only the Kafka records that have succeeded. */
@@ -62,19 +69,23 @@ public final class ConsumerTable {
     private ConsumerTable() {}
 
     public static ConsumerProfile profileOf(Endpoint endpoint) {
-        Row row = new Row(Endpoints.sourceOf(endpoint).getEndpointBaseUri(), name -> Endpoints.option(endpoint, name));
-        ROWS.forEach((kind, rules) -> {
-            if (Endpoints.isOf(endpoint, kind)) {
-                rules.accept(row);
-            }
-        });
-        return row.profile();
+        Endpoint source = Endpoints.sourceOf(endpoint);
+        Row row = new Row(source.getEndpointBaseUri(), name -> Endpoints.option(source, name));
+        Endpoints.kindsOf(source).forEach(kind -> ROWS.getOrDefault(kind, unknown -> {}).accept(row));
+        return row.addIf(source instanceof ScheduledPollEndpoint, PULLS_BACKLOG).profile();
+    }
+
+    /** Asks about the consumer that created the exchange. */
+    public static boolean has(Exchange exchange, Trait trait) {
+        Endpoint from = exchange.getFromEndpoint();
+        return from != null && profileOf(from).has(trait);
     }
 
     private static void jms(Row row) {
         Object manager = row.get("transactionManager");
         boolean isManaged = manager != null && Spring.commits(manager, row.get("connectionFactory"));
         row.addIf(manager != null && !isManaged, OPENS_DATABASE);
+ row.add(ONE_MESSAGE_PER_TRANSACTION).addIf(row.is("transacted", true), SHARES_SESSION);
         broker(
                 row,
                 isManaged || row.is("acknowledgementModeName", "CLIENT_ACKNOWLEDGE"),
@@ -82,8 +93,8 @@ public final class ConsumerTable {
     }
 
     private static void broker(Row row, boolean acknowledgesLate, boolean isDurable) {
-        boolean endsWithConsumer = row.uri.matches("[^:]+:(//)?(topic|temp[\\w-]*):.*");
-        row.add(CAN_WAIT, PUSHED)
+        boolean endsWithConsumer = NO_QUEUE.matcher(row.uri).matches();
+        row.add(CAN_WAIT)
                 .addIf(!endsWithConsumer || isDurable || row.has("durableSubscriptionName"), REDELIVERS);
         row.losesIf(
                 !row.is("transacted", true) && (!acknowledgesLate || row.is("asyncConsumer", true)),
@@ -181,7 +192,7 @@ public final class ConsumerTable {
     /** Returns the value if it is a positive number. */
     private static long number(@Nullable Object value, long otherwise) {
         String text = String.valueOf(value);
-        return text.matches("[1-9]\\d{0,14}") ? Long.parseLong(text) : otherwise;
+        return POSITIVE.matcher(text).matches() ? Long.parseLong(text) : otherwise;
     }
 
     /** The options of one consumer, and what its row concludes from them. */

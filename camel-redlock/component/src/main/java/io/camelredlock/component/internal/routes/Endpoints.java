@@ -29,6 +29,7 @@ public final class Endpoints {
                     .map(Class::getPackageName)
                     .filter(name -> name.startsWith(COMPONENTS))
                     .map(name -> name.substring(COMPONENTS.length()))
+.distinct()
                     .toList();
         }
     };
@@ -65,7 +66,11 @@ public final class Endpoints {
      * of {@code file}. The scheme would not do, because an application chooses the names of its components.
      */
     public static boolean isOf(Endpoint endpoint, String... kinds) {
-        return Stream.of(kinds).anyMatch(KINDS.get(sourceOf(endpoint).getClass())::contains);
+        return Stream.of(kinds).anyMatch(kindsOf(endpoint)::contains);
+    }
+
+    public static List<String> kindsOf(Endpoint endpoint) {
+        return KINDS.get(sourceOf(endpoint).getClass());
     }
 
     /** Whether the source of the endpoint has the option, set or not. */

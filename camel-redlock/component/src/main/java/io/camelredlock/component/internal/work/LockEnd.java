@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.routes.Copies;
 import io.camelredlock.component.internal.routes.Endpoints;
 import org.apache.camel.Endpoint;
@@ -84,9 +86,7 @@ public final class LockEnd {
         return isInTransactionOfMessage(exchange) && !Copies.isAwaited(exchange);
     }
 
-    /** A JMS consumer has one transaction for each message, but Camel does not mark its exchanges as transacted. */
     private static boolean isInTransactionOfMessage(Exchange exchange) {
-        Endpoint from = exchange.getFromEndpoint();
-        return from != null && Transactions.current(exchange) != null && Endpoints.isOf(from, "jms");
+        return Transactions.current(exchange) != null && ConsumerTable.has(exchange, Trait.ONE_MESSAGE_PER_TRANSACTION);
     }
 }

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.camel.catalog.CamelCatalog;
+import org.apache.camel.catalog.DefaultCamelCatalog;
+import org.apache.camel.tooling.model.ComponentModel;
+import org.apache.camel.util.StringHelper;
+import org.apache.camel.util.URISupport;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Takes the package of each component, and the names and defaults of its options, from Camel's catalog. */
+@Tag("camel-contract")
+class ConsumerTableTest {
+
+    private static final CamelCatalog CATALOG = new DefaultCamelCatalog(true);
+
+    /** The URI, its traits, the seconds until a second delivery, and a part of the warning. */
+    private static final String CASES = """
+            seda:a | CAN_WAIT IN_MEMORY PULLS_BACKLOG ||
+            disruptor:a | CAN_WAIT IN_MEMORY ||
+            jms:a | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION || transacted=true
+            jms:a?transacted=true | CAN_WAIT REDELIVERS ONE_MESSAGE_PER_TRANSACTION SHARES_SESSION ||
+            jms:topic:a?transacted=true | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION SHARES_SESSION ||
+            jms:a?transactionManager=database | CAN_WAIT OPENS_DATABASE ONE_MESSAGE_PER_TRANSACTION || transacted=true
+            sjms:a | CAN_WAIT || transacted=true
+            sjms:a?transacted=true | CAN_WAIT REDELIVERS ||
+            sjms:topic:a?transacted=true&durableSubscriptionName=b | CAN_WAIT REDELIVERS ||
+            sjms:a?acknowledgementMode=CLIENT_ACKNOWLEDGE&asyncConsumer=true | CAN_WAIT || transacted=true
+            kafka:a | CAN_WAIT || breakOnFirstError=true&autoCommitEnable=false
+            kafka:a?breakOnFirstError=true | CAN_WAIT REDELIVERS | 300 |
+            file:a | CAN_WAIT REDELIVERS ||
+            file:a?preMove=b | CAN_WAIT || Remove preMove
+            sql:a?onConsumeFailed=b | CAN_WAIT || Remove onConsumeFailed
+            sql:a?onConsumeFailed=b&transacted=true | CAN_WAIT REDELIVERS ||
+            jpa:a | CAN_WAIT REDELIVERS ||
+            mybatis:a | CAN_WAIT ||
+            mybatis:a?onConsume=b | CAN_WAIT || in the last step
+            imap:a | CAN_WAIT REDELIVERS ||
+            imap:a?peek=false | CAN_WAIT || Remove peek
+            aws2-sqs:a | CAN_WAIT REDELIVERS RECEIVES_COPIES | 30 |
+            aws2-sqs:a?defaultVisibilityTimeout=90 | CAN_WAIT REDELIVERS RECEIVES_COPIES | 90 |
+            aws2-sqs:a?defaultVisibilityTimeout=90&visibilityTimeout=5 | CAN_WAIT REDELIVERS RECEIVES_COPIES | 5 |
+            aws2-sqs:a?extendMessageVisibility=true | CAN_WAIT REDELIVERS RECEIVES_COPIES | 30 |
+            aws2-sqs:a?extendMessageVisibility=true&visibilityTimeout=5 | CAN_WAIT REDELIVERS ||
+            aws2-s3:a | CAN_WAIT REDELIVERS ||
+            aws2-s3:a?fileName=b | CAN_WAIT REDELIVERS RECEIVES_COPIES ||
+            minio:a | CAN_WAIT REDELIVERS RECEIVES_COPIES ||
+            spring-rabbitmq:a | CAN_WAIT || Set retry
+            spring-rabbitmq:a?retry=requeue | CAN_WAIT ||
+            spring-rabbitmq:a?retry=requeue&asyncConsumer=true | CAN_WAIT || acknowledges
+            azure-servicebus:a | CAN_WAIT RECEIVES_COPIES ||
+            azure-servicebus:a?serviceBusReceiveMode=RECEIVE_AND_DELETE | CAN_WAIT || PEEK_LOCK
+            azure-servicebus:a?enableDeadLettering=true | CAN_WAIT RECEIVES_COPIES || Remove enableDeadLettering
+            google-pubsub:a:b | CAN_WAIT ||
+            pulsar:persistent://a/b/c | CAN_WAIT RECEIVES_COPIES | 10 |
+            pulsar:persistent://a/b/c?maxRedeliverCount=3 | CAN_WAIT RECEIVES_COPIES ||
+            pulsar:persistent://a/b/c?ackTimeoutMillis=0 | CAN_WAIT ||
+            pulsar:non-persistent://a/b/c | CAN_WAIT RECEIVES_COPIES || persistent topic
+            paho:a | '' || Forward it
+            paho:a?manualAcksEnabled=true&cleanSession=false | '' ||
+            paho-mqtt5:a?manualAcksEnabled=true | '' || Forward it
+            paho-mqtt5:a?manualAcksEnabled=true&cleanStart=false | '' ||
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = CASES)
+    void aRowReadsTheOptionsOfItsConsumer(String uri, String traits, @Nullable Long seconds, @Nullable String warning) throws Exception {
+        Map<String, Object> given = URISupport.parseQuery(StringHelper.after(uri, "?", ""));
+        ConsumerTable.Row row = new ConsumerTable.Row(uri, name -> given.getOrDefault(name, defaultOf(uri, name)));
+
+        Objects.requireNonNull(ConsumerTable.ROWS.get(kindOf(uri))).accept(row);
+
+        ConsumerProfile profile = row.profile();
+        assertThat(profile.traits().stream().map(Enum::name).collect(Collectors.joining(" "))).isEqualTo(traits);
+        assertThat(profile.deadline().map(deadline -> deadline.time().toSeconds()).orElse(null)).isEqualTo(seconds);
+        assertThat(profile.loss().orElse("no loss")).contains(Objects.requireNonNullElse(warning, "no loss"));
+    }
+
+    @Test
+    void eachRowHasACase() {
+        Stream<String> tested = CASES.lines().map(ConsumerTableTest::kindOf);
+
+        assertThat(tested).hasSameElementsAs(ConsumerTable.ROWS.keySet());
+    }
+
+    private static @Nullable Object defaultOf(String uri, String name) {
+        return componentOf(uri).getEndpointOptions().stream()
+                .filter(option -> option.getName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(uri + " has no option " + name))
+                .getDefaultValue();
+    }
+
+    private static String kindOf(String uri) {
+        return StringHelper.after(StringHelper.beforeLast(componentOf(uri).getJavaType(), "."), "org.apache.camel.component.");
+    }
+
+    private static ComponentModel componentOf(String uri) {
+        return CATALOG.componentModel(StringHelper.before(uri, ":"));
+    }
+}
