@@ -8,7 +8,7 @@ import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.outage.HoldBack;
 import io.camelredlock.component.internal.steps.StepErrors;
 import io.camelredlock.component.internal.work.ExchangeLock;
-import io.camelredlock.component.internal.work.ExchangeLock.Terms;
+import io.camelredlock.component.internal.work.ExchangeLock.HoldRules;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.component.internal.work.ShapeWarnings;
@@ -145,7 +145,7 @@ public final class ComponentLocks {
     Optional<ExchangeLock> borrowFromMethod(List<String> names, LeaseRequest request, LockSettings settings) {
         return redlock().threadLocks().borrow(request).map(entry -> {
             LockPurpose part = new LockPurpose(LockPurpose.Kind.LOCK, names, LockPurpose.GUARD.ending());
-            ExchangeLock lock = new ExchangeLock(entry.lease(), part, terms(settings), engine, ticker(), () -> {});
+            ExchangeLock lock = new ExchangeLock(entry.lease(), part, rules(settings), engine, ticker(), () -> {});
             lock.endWith(entry::close);
             return lock;
         });
@@ -176,7 +176,7 @@ public final class ComponentLocks {
      * @return whether such a loss has kept a step from running
      */
     public BooleanSupplier guard(Exchange exchange, Lease lease) {
-        ExchangeLock lock = register(lease, LockPurpose.GUARD, Terms.GUARDED);
+        ExchangeLock lock = register(lease, LockPurpose.GUARD, HoldRules.GUARDED);
         ExchangeLocks.add(lock, exchange);
         StepErrors.watch(exchange);
         ResultHeaders.addFencingToken(exchange.getMessage(), lease);
@@ -196,12 +196,12 @@ public final class ComponentLocks {
     }
 
     ExchangeLock register(Lease lease, LockPurpose purpose, LockSettings settings) {
-        return register(lease, purpose, terms(settings));
+        return register(lease, purpose, rules(settings));
     }
 
     /** Starts the time of minHold. */
-    Terms terms(LockSettings settings) {
-        return new Terms(
+    HoldRules rules(LockSettings settings) {
+        return new HoldRules(
                 settings.getScope(),
                 settings.getOnLost(),
                 minimum(settings.getMinHold()),
@@ -209,8 +209,8 @@ public final class ComponentLocks {
                 settings.isHoldUntilCommit());
     }
 
-    private ExchangeLock register(Lease lease, LockPurpose purpose, Terms terms) {
-        ExchangeLock lock = new ExchangeLock(lease, purpose, terms, engine, ticker(), () -> forget(lease));
+    private ExchangeLock register(Lease lease, LockPurpose purpose, HoldRules rules) {
+        ExchangeLock lock = new ExchangeLock(lease, purpose, rules, engine, ticker(), () -> forget(lease));
         held.put(lease, lock);
         if (purpose.kind() == LockPurpose.Kind.PERMIT) {
             heldPermits.compute(purpose.names(), (same, known) -> {
@@ -290,7 +290,7 @@ public final class ComponentLocks {
     private ExchangeLock passed(Lease lease) {
         ExchangeLock known = held.get(lease);
         LockPurpose purpose = known == null ? LockPurpose.lock(lease) : known.purpose();
-        return new ExchangeLock(lease, purpose, Terms.PASSED, engine, ticker(), () -> forget(lease));
+        return new ExchangeLock(lease, purpose, HoldRules.PASSED, engine, ticker(), () -> forget(lease));
     }
 
     boolean sharesEngineWith(ExchangeLock lock) {
@@ -299,7 +299,7 @@ public final class ComponentLocks {
 
     private CompletionStage<?> minimum(long millis) {
         if (millis <= 0) {
-            return Terms.NO_MIN_HOLD;
+            return HoldRules.NO_MIN_HOLD;
         }
         CompletableFuture<?> over = new CompletableFuture<>();
         engine.get().schedule(Duration.ofMillis(millis), () -> over.complete(null));

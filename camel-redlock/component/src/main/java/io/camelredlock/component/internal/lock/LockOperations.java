@@ -62,7 +62,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
         KeptLocks kept = KeptLocks.of(exchange);
         if (kept != null && lent.isEmpty() && isPlainLock) {
             lent = kept.borrow(
-                    call.resources(), locks::sharesEngineWith, settings.getMaxHold(), () -> locks.terms(settings));
+                    call.resources(), locks::sharesEngineWith, settings.getMaxHold(), () -> locks.rules(settings));
         }
         if (kept != null && lent.isEmpty()) {
             kept.release(

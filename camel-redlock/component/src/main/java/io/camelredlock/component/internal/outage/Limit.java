@@ -12,7 +12,7 @@ record Limit(Duration time, String cause) {
 
     static final Limit HOUR = new Limit(Duration.ofHours(1), "the limit of one hour");
 
-    /** Leaves a fifth of somebody else's time-out for the work. */
+    /** Ends the wait after 4/5 of the time-out of a broker or transaction, and leaves the rest for the work. */
     static Limit within(Duration timeout, String cause) {
         return HOUR.orShorter(new Limit(Duration.ofMillis(timeout.toMillis() / 5 * 4), cause));
     }
@@ -21,7 +21,7 @@ record Limit(Duration time, String cause) {
         return within(timeout, "the time-out of its transaction");
     }
 
-    /** The rest of somebody else's time-out. {@link #HOUR} stands for none. */
+    /** Subtracts the time since the start. {@link #HOUR} means that there is no time-out, so it stays. */
     Limit runningSince(Moment start) {
         return equals(HOUR) ? this : minus(start.age());
     }

@@ -135,7 +135,7 @@ record OutageOutlook(
         return costs;
     }
 
-    /** The exchanges of other routes stay untouched. */
+    /** Whether the steps must trace their exchanges. Other routes do not pay for that. */
     boolean needsOrigins() {
         return returnsToNextLeader || !holdingComponents.isEmpty();
     }

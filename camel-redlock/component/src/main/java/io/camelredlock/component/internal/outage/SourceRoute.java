@@ -39,7 +39,7 @@ final class SourceRoute {
         return origins;
     }
 
-    /** Returns what earlier steps and parts have left. Call this on the thread of the step. */
+    /** Returns how much longer the exchange may be held back. Call this on the thread of the step. */
     Limit limitFor(Origins.Trace trace, Ticker ticker) {
         Limit limit = trace.origin()
                 .restOf(outlook.ofConsumer(), outlook.ofDelivery())

@@ -68,10 +68,10 @@ final class WaitingRoom {
     private final AtomicInteger gauge;
 
     @GuardedBy("this")
-    private final Set<Waiter> asking = new LinkedHashSet<>();
+    private final Set<Entry> asking = new LinkedHashSet<>();
 
     @GuardedBy("this")
-    private final NavigableSet<Waiter> parked = new TreeSet<>(Comparator.comparingLong(waiter -> waiter.number));
+    private final NavigableSet<Entry> parked = new TreeSet<>(Comparator.comparingLong(waiter -> waiter.number));
 
     /** For each lock, the numbers of the waiters that have been held back or parked. Empty while Redis is well. */
     @GuardedBy("this")
@@ -117,9 +117,9 @@ final class WaitingRoom {
     CompletableFuture<Optional<Lease>> enter(
             Acquisition acquisition, Limit limit, LongConsumer heldFor, LongPredicate stopped) {
         List<Runnable> actions = new ArrayList<>(2);
-        Waiter waiter;
+        Entry waiter;
         synchronized (this) {
-            waiter = new Waiter(arrivals++, acquisition, limit, heldFor, stopped, now());
+            waiter = new Entry(arrivals++, acquisition, limit, heldFor, stopped, now());
             if (!looking) {
                 looking = true;
                 lookedAt = waiter.arrivedAt;
@@ -155,12 +155,12 @@ final class WaitingRoom {
         waiters().forEach(waiter -> waiter.result.cancel(true));
     }
 
-    private synchronized List<Waiter> waiters() {
+    private synchronized List<Entry> waiters() {
         return Stream.concat(asking.stream(), parked.stream()).toList();
     }
 
     @GuardedBy("this")
-    private void admit(Waiter waiter, List<Runnable> actions) {
+    private void admit(Entry waiter, List<Runnable> actions) {
         asking.add(waiter);
         Attempt attempt = new Attempt(now());
         waiter.attempt = attempt;
@@ -177,14 +177,14 @@ final class WaitingRoom {
     @GuardedBy("this")
     private void admitParked(int most, List<Runnable> actions) {
         for (int admitted = 0; admitted < most && !parked.isEmpty(); admitted++) {
-            Waiter oldest = parked.first();
+            Entry oldest = parked.first();
             parked.remove(oldest);
             admit(oldest, actions);
         }
     }
 
     private synchronized void answered(
-            Waiter waiter,
+            Entry waiter,
             Attempt attempt,
             Optional<Lease> lease,
             @Nullable Throwable failure,
@@ -199,7 +199,7 @@ final class WaitingRoom {
                 ? excusesFailure(waiter, attempt, failure)
                 : lease.isEmpty() ? excusesTimeout(waiter, attempt) : overtakes(waiter)) {
             park(waiter, actions);
-            for (Waiter later : asking.stream().filter(waiter::precedes).toList()) {
+            for (Entry later : asking.stream().filter(waiter::precedes).toList()) {
                 park(later, actions);
             }
             actions.add(() -> lease.ifPresent(Lease::releaseAsync));
@@ -214,28 +214,28 @@ final class WaitingRoom {
     }
 
     @GuardedBy("this")
-    private void park(Waiter waiter, List<Runnable> actions) {
+    private void park(Entry waiter, List<Runnable> actions) {
         actions.add(0, withdraw(waiter)); // the latest first, or the engine would give each one its turn
         parked.add(waiter);
         keepPlace(waiter);
     }
 
     @GuardedBy("this")
-    private void keepPlace(Waiter waiter) {
+    private void keepPlace(Entry waiter) {
         if (waiter.acquisition.isExclusive()) {
             delayed.computeIfAbsent(waiter.resources(), lock -> new TreeSet<>()).add(waiter.number);
         }
     }
 
     @GuardedBy("this")
-    private boolean overtakes(Waiter waiter) {
+    private boolean overtakes(Entry waiter) {
         NavigableSet<Long> line = delayed.get(waiter.resources());
         return line != null && waiter.acquisition.isExclusive() && line.first() < waiter.number;
     }
 
     /** A name that a healthy Redis refuses is bad input, and must not block its queue for an hour. */
     @GuardedBy("this")
-    private boolean excusesFailure(Waiter waiter, Attempt attempt, Throwable failure) {
+    private boolean excusesFailure(Entry waiter, Attempt attempt, Throwable failure) {
         Optional<Outage> cause = Outage.behind(failure)
                 .filter(seen -> !seen.isErrorReply() || attempt.excusedNanos > 0 || !redlock.hasQuorum());
         if (cause.isPresent()) {
@@ -246,7 +246,7 @@ final class WaitingRoom {
     }
 
     @GuardedBy("this")
-    private boolean excusesTimeout(Waiter waiter, Attempt attempt) {
+    private boolean excusesTimeout(Entry waiter, Attempt attempt) {
         if (attempt.sawGrant && episode != null) {
             waiter.leftNanos = waiter.acquisition.request().timeout().toNanos();
             hold(waiter, episode.cause);
@@ -258,7 +258,7 @@ final class WaitingRoom {
     }
 
     @GuardedBy("this")
-    private void hold(Waiter waiter, Outage cause) {
+    private void hold(Entry waiter, Outage cause) {
         if (waiter.heldBy == null) {
             gauge.incrementAndGet();
             keepPlace(waiter);
@@ -271,7 +271,7 @@ final class WaitingRoom {
     }
 
     /** Returns the action that ends the waiter's acquisition. Idempotent. */
-    private synchronized Runnable leave(Waiter waiter) {
+    private synchronized Runnable leave(Entry waiter) {
         parked.remove(waiter);
         delayed.computeIfPresent(waiter.resources(), (lock, line) -> {
             line.remove(waiter.number);
@@ -285,7 +285,7 @@ final class WaitingRoom {
     }
 
     @GuardedBy("this")
-    private Runnable withdraw(Waiter waiter) {
+    private Runnable withdraw(Entry waiter) {
         Attempt attempt = waiter.attempt;
         waiter.attempt = null;
         asking.remove(waiter);
@@ -325,14 +325,14 @@ final class WaitingRoom {
         long now = now();
         outage = seen;
         if (seen != null || episode != null) {
-            for (Waiter waiter : waiters()) {
+            for (Entry waiter : waiters()) {
                 review(waiter, now, actions);
             }
             granted.clear();
         }
         lookedAt = now;
         if (seen != null) {
-            for (Waiter surplus : asking.stream().skip(BATCH).toList()) {
+            for (Entry surplus : asking.stream().skip(BATCH).toList()) {
                 park(surplus, actions);
             }
         }
@@ -346,7 +346,7 @@ final class WaitingRoom {
     }
 
     @GuardedBy("this")
-    private void review(Waiter waiter, long now, List<Runnable> actions) {
+    private void review(Entry waiter, long now, List<Runnable> actions) {
         Attempt attempt = waiter.attempt;
         if (outage != null) {
             hold(waiter, outage);
@@ -359,7 +359,7 @@ final class WaitingRoom {
     }
 
     @GuardedBy("this")
-    private void dismissIfDue(Waiter waiter, long now, List<Runnable> actions) {
+    private void dismissIfDue(Entry waiter, long now, List<Runnable> actions) {
         if (waiter.heldBy != null) {
             waiter.heldFor.accept(now - waiter.arrivedAt);
         }
@@ -374,8 +374,8 @@ final class WaitingRoom {
         return redlock.ticker().nanosNotAhead();
     }
 
-    /** One exchange. The room's lock guards the fields. */
-    private static final class Waiter {
+    /** One waiter. The room's lock guards the fields. */
+    private static final class Entry {
 
         final long number;
         final Acquisition acquisition;
@@ -385,10 +385,10 @@ final class WaitingRoom {
         final long arrivedAt;
         final CompletableFuture<Optional<Lease>> result = new CompletableFuture<>();
 
-        /** The part of the timeout that other holders have not used up. */
+        /** The rest of the timeout, which does not run during an outage. */
         long leftNanos;
 
-        /** The takeover wait for which the last acquisition had no time. */
+        /** The takeover wait that exceeded the timeout of the last request. The next request adds it to its timeout. */
         Duration refusedFor = Duration.ZERO;
 
         /** Null unless the waiter is asking. */
@@ -399,7 +399,7 @@ final class WaitingRoom {
         @Nullable
         Outage heldBy;
 
-        Waiter(
+        Entry(
                 long number,
                 Acquisition acquisition,
                 Limit limit,
@@ -419,7 +419,7 @@ final class WaitingRoom {
             return acquisition.request().resources();
         }
 
-        boolean precedes(Waiter other) {
+        boolean precedes(Entry other) {
             return number < other.number
                     && acquisition.isExclusive()
                     && resources().equals(other.resources());
@@ -472,7 +472,7 @@ final class WaitingRoom {
             this.heldAt = now;
         }
 
-        /** A backlog that consumers pull in after the outage shows only a timeout later, hence two timeouts. */
+        /** Lasts two more timeouts, because a backlog that arrives after the outage is noticed only when it times out. */
         boolean goesOn(boolean holds, long now, Duration timeout) {
             if (holds && !announced && now - freeAt >= NOTABLE_NANOS) {
                 announced = true;

@@ -24,7 +24,7 @@ import org.apache.camel.support.PluginHelper;
  */
 public final class QuartzThreads implements AsyncProcessorAwaitManager {
 
-    private static final ExchangeState<Waiter> WAITER = new ExchangeState<>("CamelRedlockQuartzThread");
+    private static final ExchangeState<WakeUp> WAKE_UP = new ExchangeState<>("CamelRedlockQuartzThread");
 
     private final AsyncProcessorAwaitManager manager;
 
@@ -42,30 +42,30 @@ public final class QuartzThreads implements AsyncProcessorAwaitManager {
 
     /** Lets the Quartz thread that started the exchange return, as soon as the exchange leaves that thread. */
     public static void release(Exchange exchange) {
-        Waiter waiter = WAITER.get(exchange);
-        if (waiter != null) {
-            waiter.done(false);
+        WakeUp wakeUp = WAKE_UP.get(exchange);
+        if (wakeUp != null) {
+            wakeUp.done(false);
         }
     }
 
     /** Returns the message with which Quartz started the exchange, whatever the route has replaced or removed since. */
     static Message firstMessage(Exchange exchange) {
-        Waiter waiter = WAITER.get(exchange);
-        return waiter == null ? exchange.getMessage() : waiter.first();
+        WakeUp wakeUp = WAKE_UP.get(exchange);
+        return wakeUp == null ? exchange.getMessage() : wakeUp.first();
     }
 
     /** Returns the schedule of the cron trigger that started the exchange, in this route or an earlier one. */
     public static Optional<Schedule> cronOf(Exchange exchange) {
-        return WAITER.get(exchange) == null ? Optional.empty() : QuartzSchedule.cronOf(exchange);
+        return WAKE_UP.get(exchange) == null ? Optional.empty() : QuartzSchedule.cronOf(exchange);
     }
 
     @Override
     public void process(AsyncProcessor route, Exchange exchange) {
         Endpoint from = exchange.getFromEndpoint();
-        // With a waiter, this is a later step that needs its result on this thread.
+        // With a wakeUp, this is a later step that needs its result on this thread.
         if (from == null
                 || !Endpoints.isOf(from, "quartz")
-                || WAITER.get(exchange) != null
+                || WAKE_UP.get(exchange) != null
                 || exchange.getUnitOfWork() != null) {
             manager.process(route, exchange);
             return;
@@ -74,16 +74,16 @@ public final class QuartzThreads implements AsyncProcessorAwaitManager {
                 new AsyncProcessorSupport() {
                     @Override
                     public boolean process(Exchange fired, AsyncCallback callback) {
-                        Waiter waiter = new Waiter(callback, new AtomicBoolean(), fired.getIn());
-                        WAITER.set(fired, waiter);
-                        return route.process(fired, waiter);
+                        WakeUp wakeUp = new WakeUp(callback, new AtomicBoolean(), fired.getIn());
+                        WAKE_UP.set(fired, wakeUp);
+                        return route.process(fired, wakeUp);
                     }
                 },
                 exchange);
     }
 
     /** Wakes the Quartz thread once. */
-    private record Waiter(AsyncCallback callback, AtomicBoolean woken, Message first) implements AsyncCallback {
+    private record WakeUp(AsyncCallback callback, AtomicBoolean woken, Message first) implements AsyncCallback {
 
         @Override
         public void done(boolean sync) {

@@ -38,15 +38,15 @@ import org.slf4j.LoggerFactory;
 public final class ExchangeLock {
 
     /** How a lock is held. {@code minHold} completes when the lock may be released, and {@code maxHold} is in milliseconds. */
-    public record Terms(
+    public record HoldRules(
             RedlockScope scope, OnLost onLost, CompletionStage<?> minHold, long maxHold, boolean untilCommit) {
         public static final CompletionStage<?> NO_MIN_HOLD = CompletableFuture.completedFuture(null);
-        public static final Terms PASSED = borrowed(RedlockScope.manual, OnLost.ignore);
-        public static final Terms GUARDED = borrowed(RedlockScope.exchange, OnLost.fail);
+        public static final HoldRules PASSED = borrowed(RedlockScope.manual, OnLost.ignore);
+        public static final HoldRules GUARDED = borrowed(RedlockScope.exchange, OnLost.fail);
 
-        /** The terms for a lease that somebody else has acquired. */
-        static Terms borrowed(RedlockScope scope, OnLost onLost) {
-            return new Terms(scope, onLost, NO_MIN_HOLD, 0, false);
+        /** The rules for a lease that somebody else has acquired. */
+        static HoldRules borrowed(RedlockScope scope, OnLost onLost) {
+            return new HoldRules(scope, onLost, NO_MIN_HOLD, 0, false);
         }
     }
 
@@ -60,7 +60,7 @@ public final class ExchangeLock {
 
     private final Lease lease;
     private final LockPurpose purpose;
-    private final Terms terms;
+    private final HoldRules rules;
     private final Supplier<CamelEngine> engine;
     private final Runnable onReleased;
     private final LockEntries entries = new LockEntries();
@@ -92,7 +92,7 @@ public final class ExchangeLock {
     public ExchangeLock(
             Lease lease,
             LockPurpose purpose,
-            Terms terms,
+            HoldRules rules,
             Supplier<CamelEngine> engine,
             Ticker ticker,
             Runnable onReleased) {
@@ -100,7 +100,7 @@ public final class ExchangeLock {
         this.acquiredNanos = ticker.nanosNotAhead();
         this.lease = lease;
         this.purpose = purpose;
-        this.terms = terms;
+        this.rules = rules;
         this.engine = engine;
         this.onReleased = onReleased;
         if (isManual()) {
@@ -117,7 +117,7 @@ public final class ExchangeLock {
     }
 
     public boolean isManual() {
-        return terms.scope() == RedlockScope.manual;
+        return rules.scope() == RedlockScope.manual;
     }
 
     public Supplier<CamelEngine> engine() {
@@ -179,11 +179,11 @@ public final class ExchangeLock {
     }
 
     boolean hasMinHold() {
-        return !Terms.NO_MIN_HOLD.equals(terms.minHold());
+        return !HoldRules.NO_MIN_HOLD.equals(rules.minHold());
     }
 
     public boolean isWithinMinHold() {
-        return !terms.minHold().toCompletableFuture().isDone();
+        return !rules.minHold().toCompletableFuture().isDone();
     }
 
     /** Begins the work of a tick, which must end before its lease is released. */
@@ -217,8 +217,8 @@ public final class ExchangeLock {
         return ticker.nanos();
     }
 
-    Terms terms() {
-        return terms;
+    HoldRules rules() {
+        return rules;
     }
 
     /** Whether the exchange still has to end the lock. */
@@ -228,11 +228,11 @@ public final class ExchangeLock {
 
     /** The milliseconds for which the engine will still extend the lease. */
     long holdLeft() {
-        return terms.maxHold() - TimeUnit.NANOSECONDS.toMillis(now() - acquiredNanos);
+        return rules.maxHold() - TimeUnit.NANOSECONDS.toMillis(now() - acquiredNanos);
     }
 
     /** Returns a lock on the same lease for a later exchange. Its end completes the future, and releases nothing. */
-    ExchangeLock lend(List<String> names, Terms ofBorrower, CompletableFuture<Release> returned) {
+    ExchangeLock lend(List<String> names, HoldRules ofBorrower, CompletableFuture<Release> returned) {
         LockPurpose part = new LockPurpose(purpose.kind(), names, purpose.ending());
         ExchangeLock lent = new ExchangeLock(lease, part, ofBorrower, engine, ticker, onReleased);
         lent.loan = returned;
@@ -249,7 +249,7 @@ public final class ExchangeLock {
 
     /** False for permits, ticks, keys, and leases that Java code has passed to the route. */
     boolean isPlainLock() {
-        return purpose.kind() == LockPurpose.Kind.LOCK && !Terms.PASSED.equals(terms);
+        return purpose.kind() == LockPurpose.Kind.LOCK && !HoldRules.PASSED.equals(rules);
     }
 
     /** Lends the lease to Java code on this thread, if its release is still to come. That release then waits for the loan. */
@@ -337,13 +337,13 @@ public final class ExchangeLock {
 
     private CompletionStage<Release> end(Supplier<CompletionStage<Release>> release) {
         ended = true;
-        terms.minHold().thenRun(() -> idle.complete(null));
+        rules.minHold().thenRun(() -> idle.complete(null));
         CompletableFuture<Release> returned = loan;
         if (returned != null) {
-            terms.minHold().thenCompose(over -> calls.returned()).thenRun(() -> returned.complete(Release.RELEASED));
+            rules.minHold().thenCompose(over -> calls.returned()).thenRun(() -> returned.complete(Release.RELEASED));
             return returned;
         }
-        return terms.minHold().thenCompose(over -> {
+        return rules.minHold().thenCompose(over -> {
             boolean isLossLogged = lease.loss().isPresent(); // the engine logs each loss that it notices
             return release.get().whenComplete((result, failure) -> released(result, failure, isLossLogged));
         });
@@ -388,7 +388,7 @@ public final class ExchangeLock {
     /** The exception for an exchange; empty if the lease is valid or released, or if the route ignores losses. */
     public Optional<LeaseLostException> loss() {
         try {
-            if (terms.onLost() == OnLost.fail && isLost()) {
+            if (rules.onLost() == OnLost.fail && isLost()) {
                 AbortSignal.of(lease).throwIfAborted();
             }
             return Optional.empty();

@@ -137,10 +137,10 @@ public final class KeptLocks {
      * with {@code minHold}, which is there to keep the next call out.
      */
     public synchronized Optional<ExchangeLock> borrow(
-            List<String> names, Predicate<ExchangeLock> onEngine, long maxHold, Supplier<ExchangeLock.Terms> terms) {
+            List<String> names, Predicate<ExchangeLock> onEngine, long maxHold, Supplier<ExchangeLock.HoldRules> rules) {
         return lendable(names, onEngine, lock -> lock.holdLeft() >= maxHold / 2).map(kept -> {
             kept.returned = new CompletableFuture<>();
-            kept.latest = kept.lock.lend(names, terms.get(), kept.returned);
+            kept.latest = kept.lock.lend(names, rules.get(), kept.returned);
             return kept.latest;
         });
     }
@@ -148,7 +148,7 @@ public final class KeptLocks {
     /** Lends a kept lock to Java code by the same rules, or else makes way as {@link #release} does. */
     Optional<ThreadLocks.Loan> lendToCall(List<String> names, Predicate<ExchangeLock> onEngine, boolean waits) {
         Optional<ThreadLocks.Loan> loan = lendable(
-                        names, onEngine, lock -> lock.holdLeft() >= lock.terms().maxHold() / 2)
+                        names, onEngine, lock -> lock.holdLeft() >= lock.rules().maxHold() / 2)
                 .flatMap(kept -> kept.lock.lendToCall(Duration.ZERO, () -> !kept.freed.isDone()));
         if (loan.isEmpty()) {
             release(names, onEngine, waits);

@@ -68,7 +68,7 @@ public final class LockEnd {
             return true;
         }
         boolean wanted =
-                lock.purpose().kind() == LockPurpose.Kind.LOCK && lock.terms().untilCommit();
+                lock.purpose().kind() == LockPurpose.Kind.LOCK && lock.rules().untilCommit();
         Transaction current = Transactions.current(exchange);
         if (current != null && !Copies.isPart(exchange) && (wanted || commitsNext(exchange))) {
             KeptLocks.keep(lock, current);

@@ -186,7 +186,7 @@ final class LockSet {
                 byAge.values().forEach(lock -> noteDeadline(lock, now));
             }
             return reported.stream()
-                    .filter(lock -> lock.terms().onLost() == OnLost.fail && lock.isLost())
+                    .filter(lock -> lock.rules().onLost() == OnLost.fail && lock.isLost())
                     .limit(RECENT)
                     .toList();
         }
