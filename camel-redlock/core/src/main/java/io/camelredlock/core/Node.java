@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -50,6 +51,11 @@ public interface Node extends AutoCloseable {
     /** Returns a warning for operators about a node that still votes, or an empty string. */
     default String remark() {
         return "";
+    }
+
+    /** Returns how long other members may still use the former master after a fail-over. Only advice rests on it. */
+    default Duration failOverLag() {
+        return Duration.ZERO;
     }
 
     /** Sends the accepted commands if it can do so quickly, and disconnects in bounded time. Idempotent. */

@@ -50,17 +50,26 @@ class ConnectionPoolIT {
                 TestMember member = TestMember.of(nodes, "a")) {
             member.context.addComponent("jms", BROKER.component());
             member.context.getRegistry().bind("database", new DataSourceTransactionManager(pool));
-            member.addService().route(TestRoutes.of(r -> {
-                List.of("1", "2").forEach(order -> r.from(queue + order + "?transacted=true" + options).to("direct:" + lock));
-                addLocks(r);
-            })).start();
+            member.addService()
+                    .route(TestRoutes.of(r -> {
+                        List.of("1", "2")
+                                .forEach(order -> r.from(queue + order + "?transacted=true" + options)
+                                        .to("direct:" + lock));
+                        addLocks(r);
+                    }))
+                    .start();
             nodes.get(0).freeze();
 
-            List.of("1", "2").forEach(order -> member.context.createProducerTemplate().sendBody(queue + order, order));
-            await().atMost(SOON).until(() -> journal.count("asks") == 2 && log.lines().toString().contains("Holding back"));
+            List.of("1", "2")
+                    .forEach(order -> member.context.createProducerTemplate().sendBody(queue + order, order));
+            await().atMost(SOON)
+                    .until(() ->
+                            journal.count("asks") == 2 && log.lines().toString().contains("Holding back"));
 
             assertThat(pool.getActiveConnections()).isEqualTo(kept);
-            assertThat(log.lines()).filteredOn(line -> line.contains("Lock first, and then call a direct: route")).hasSize(kept);
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("Lock first, and then call a direct: route"))
+                    .hasSize(kept);
             nodes.get(0).thaw();
             await().atMost(SOON).until(() -> journal.count("locked at the commit: true") == 2);
         } finally {

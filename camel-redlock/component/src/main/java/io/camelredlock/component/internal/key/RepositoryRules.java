@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
-import io.camelredlock.component.internal.outline.ConsumerTable;
-import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import static io.camelredlock.component.internal.routes.Endpoints.option;
 
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.Step;
 import io.camelredlock.component.internal.routes.Endpoints;

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
-import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
-import io.camelredlock.component.internal.routes.Endpoints;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.steps.StepErrors;
-import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
-import org.apache.camel.support.ScheduledPollEndpoint;
 
 /**
  * Keeps a backlog in its queue, folder or table while the permits are taken. A consumer whose thread is freed would pull
@@ -20,6 +17,8 @@ final class Backlog {
 
     /** Ask before the step. An exchange that has passed another lock step may have left the consumer's thread. */
     static boolean pausesConsumer(LockSettings settings, Exchange exchange) {
-        return settings.getPermits() > 1 && !StepErrors.hasMetLock(exchange) && ConsumerTable.has(exchange, Trait.PULLS_BACKLOG);
+        return settings.getPermits() > 1
+                && !StepErrors.hasMetLock(exchange)
+                && ConsumerTable.has(exchange, Trait.PULLS_BACKLOG);
     }
 }

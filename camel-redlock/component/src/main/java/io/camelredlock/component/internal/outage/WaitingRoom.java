@@ -184,11 +184,7 @@ final class WaitingRoom {
     }
 
     private synchronized void answered(
-            Entry waiter,
-            Attempt attempt,
-            Optional<Lease> lease,
-            @Nullable Throwable failure,
-            List<Runnable> actions) {
+            Entry waiter, Attempt attempt, Optional<Lease> lease, @Nullable Throwable failure, List<Runnable> actions) {
         if (waiter.attempt != attempt) {
             actions.add(() -> lease.ifPresent(Lease::releaseAsync));
             return;

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
-import java.util.regex.Pattern;
-import org.apache.camel.Exchange;
-import org.apache.camel.support.ScheduledPollEndpoint;
-import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.PULLS_BACKLOG;
-import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.SHARES_SESSION;
-import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.ONE_MESSAGE_PER_TRANSACTION;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.CAN_WAIT;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.IN_MEMORY;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.ONE_MESSAGE_PER_TRANSACTION;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.OPENS_DATABASE;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.PULLS_BACKLOG;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.RECEIVES_COPIES;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.REDELIVERS;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.SHARES_SESSION;
 import static java.util.Map.entry;
 
 import io.camelredlock.component.internal.outline.ConsumerProfile.Deadline;
@@ -25,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.apache.camel.support.ScheduledPollEndpoint;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
@@ -71,7 +71,8 @@ public final class ConsumerTable {
     public static ConsumerProfile profileOf(Endpoint endpoint) {
         Endpoint source = Endpoints.sourceOf(endpoint);
         Row row = new Row(source.getEndpointBaseUri(), name -> Endpoints.option(source, name));
-        Endpoints.kindsOf(source).forEach(kind -> ROWS.getOrDefault(kind, unknown -> {}).accept(row));
+        Endpoints.kindsOf(source)
+                .forEach(kind -> ROWS.getOrDefault(kind, unknown -> {}).accept(row));
         return row.addIf(source instanceof ScheduledPollEndpoint, PULLS_BACKLOG).profile();
     }
 
@@ -85,7 +86,7 @@ public final class ConsumerTable {
         Object manager = row.get("transactionManager");
         boolean isManaged = manager != null && Spring.commits(manager, row.get("connectionFactory"));
         row.addIf(manager != null && !isManaged, OPENS_DATABASE);
- row.add(ONE_MESSAGE_PER_TRANSACTION).addIf(row.is("transacted", true), SHARES_SESSION);
+        row.add(ONE_MESSAGE_PER_TRANSACTION).addIf(row.is("transacted", true), SHARES_SESSION);
         broker(
                 row,
                 isManaged || row.is("acknowledgementModeName", "CLIENT_ACKNOWLEDGE"),
@@ -94,8 +95,7 @@ public final class ConsumerTable {
 
     private static void broker(Row row, boolean acknowledgesLate, boolean isDurable) {
         boolean endsWithConsumer = NO_QUEUE.matcher(row.uri).matches();
-        row.add(CAN_WAIT)
-                .addIf(!endsWithConsumer || isDurable || row.has("durableSubscriptionName"), REDELIVERS);
+        row.add(CAN_WAIT).addIf(!endsWithConsumer || isDurable || row.has("durableSubscriptionName"), REDELIVERS);
         row.losesIf(
                 !row.is("transacted", true) && (!acknowledgesLate || row.is("asyncConsumer", true)),
                 "acknowledges the message. Set transacted=true on the consumer");

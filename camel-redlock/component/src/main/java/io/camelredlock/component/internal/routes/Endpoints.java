@@ -29,7 +29,7 @@ public final class Endpoints {
                     .map(Class::getPackageName)
                     .filter(name -> name.startsWith(COMPONENTS))
                     .map(name -> name.substring(COMPONENTS.length()))
-.distinct()
+                    .distinct()
                     .toList();
         }
     };

@@ -137,7 +137,10 @@ public final class KeptLocks {
      * with {@code minHold}, which is there to keep the next call out.
      */
     public synchronized Optional<ExchangeLock> borrow(
-            List<String> names, Predicate<ExchangeLock> onEngine, long maxHold, Supplier<ExchangeLock.HoldRules> rules) {
+            List<String> names,
+            Predicate<ExchangeLock> onEngine,
+            long maxHold,
+            Supplier<ExchangeLock.HoldRules> rules) {
         return lendable(names, onEngine, lock -> lock.holdLeft() >= maxHold / 2).map(kept -> {
             kept.returned = new CompletableFuture<>();
             kept.latest = kept.lock.lend(names, rules.get(), kept.returned);

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
-import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.routes.Copies;
-import io.camelredlock.component.internal.routes.Endpoints;
-import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 
 /**

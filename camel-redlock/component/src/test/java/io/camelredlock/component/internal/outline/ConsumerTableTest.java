@@ -74,15 +74,20 @@ class ConsumerTableTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = CASES)
-    void aRowReadsTheOptionsOfItsConsumer(String uri, String traits, @Nullable Long seconds, @Nullable String warning) throws Exception {
+    void aRowReadsTheOptionsOfItsConsumer(String uri, String traits, @Nullable Long seconds, @Nullable String warning)
+            throws Exception {
         Map<String, Object> given = URISupport.parseQuery(StringHelper.after(uri, "?", ""));
         ConsumerTable.Row row = new ConsumerTable.Row(uri, name -> given.getOrDefault(name, defaultOf(uri, name)));
 
         Objects.requireNonNull(ConsumerTable.ROWS.get(kindOf(uri))).accept(row);
 
         ConsumerProfile profile = row.profile();
-        assertThat(profile.traits().stream().map(Enum::name).collect(Collectors.joining(" "))).isEqualTo(traits);
-        assertThat(profile.deadline().map(deadline -> deadline.time().toSeconds()).orElse(null)).isEqualTo(seconds);
+        assertThat(profile.traits().stream().map(Enum::name).collect(Collectors.joining(" ")))
+                .isEqualTo(traits);
+        assertThat(profile.deadline()
+                        .map(deadline -> deadline.time().toSeconds())
+                        .orElse(null))
+                .isEqualTo(seconds);
         assertThat(profile.loss().orElse("no loss")).contains(Objects.requireNonNullElse(warning, "no loss"));
     }
 
@@ -102,7 +107,8 @@ class ConsumerTableTest {
     }
 
     private static String kindOf(String uri) {
-        return StringHelper.after(StringHelper.beforeLast(componentOf(uri).getJavaType(), "."), "org.apache.camel.component.");
+        return StringHelper.after(
+                StringHelper.beforeLast(componentOf(uri).getJavaType(), "."), "org.apache.camel.component.");
     }
 
     private static ComponentModel componentOf(String uri) {

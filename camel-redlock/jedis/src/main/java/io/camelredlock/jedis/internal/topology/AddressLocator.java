@@ -2,6 +2,7 @@
 package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.connection.NodeAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -61,6 +62,11 @@ public final class AddressLocator implements MasterLocator {
                 return Optional.of(probe.history());
             }
         };
+    }
+
+    @Override
+    public Duration failOverLag() {
+        return probe.history().predecessorLag(true);
     }
 
     @Override

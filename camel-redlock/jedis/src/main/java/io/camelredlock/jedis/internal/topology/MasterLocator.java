@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -26,6 +27,11 @@ public interface MasterLocator {
     /** Advice for the operator about the topology; empty if there is none. */
     default String remark() {
         return "";
+    }
+
+    /** How long other members may still use the former master after a promotion; zero with witnesses (S-D3). */
+    default Duration failOverLag() {
+        return Duration.ZERO;
     }
 
     void close();
