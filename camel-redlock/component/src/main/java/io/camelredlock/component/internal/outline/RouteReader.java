@@ -110,7 +110,7 @@ final class RouteReader {
                             .map(uri -> new Step.Target(uri.strip(), null))
                             .toList();
             List<Step.Lock> locks = bean instanceof RedlockPolicy policy
-                    ? List.of(new Step.Lock(policy.getComponent(), policy.getTimeout() == null))
+                    ? List.of(new Step.Lock(policy.getComponent(), policy.getTimeout() == null, policy.isSynchronous()))
                     : targets.stream()
                             .flatMap(target -> Uris.lockOf(context, target).stream())
                             .toList();

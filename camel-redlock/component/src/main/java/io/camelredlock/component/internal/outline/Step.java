@@ -24,7 +24,7 @@ public final class Step {
      *
      * @param holdsBack false if it has a timeout of its own
      */
-    public record Lock(String component, boolean holdsBack) {}
+    public record Lock(String component, boolean holdsBack, boolean isSynchronous) {}
 
     /** Where a step sends. The endpoint is null unless Camel has bound the step to one. */
     public record Target(String uri, @Nullable Endpoint endpoint) {}

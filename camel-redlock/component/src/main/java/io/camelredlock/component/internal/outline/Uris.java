@@ -43,13 +43,14 @@ public final class Uris {
         try {
             options.putAll(URISupport.parseQuery(StringHelper.after(optionsOf(target.uri()), "?"), true, true));
         } catch (URISyntaxException | IllegalArgumentException computed) {
-            return Optional.of(new Step.Lock(scheme, true));
+            return Optional.of(new Step.Lock(scheme, true, false));
         }
         RedlockOperation operation =
                 context.getTypeConverter().tryConvertTo(RedlockOperation.class, options.get("operation"));
+        boolean isSynchronous = Boolean.parseBoolean(String.valueOf(options.get("synchronous")));
         boolean waits = operation == null || operation == RedlockOperation.acquire;
         return waits || operation == RedlockOperation.tryAcquire
-                ? Optional.of(new Step.Lock(scheme, waits && !options.containsKey("timeout")))
+                ? Optional.of(new Step.Lock(scheme, waits && !options.containsKey("timeout"), isSynchronous))
                 : Optional.empty();
     }
 

@@ -44,7 +44,7 @@ final class RouteOutlineTest extends WithoutRedis {
 
         assertThat(outline.locks())
                 .flatMap(step -> step.locks)
-                .isEqualTo(holdsBack == null ? List.of() : List.of(new Step.Lock("redlock", holdsBack)));
+                .isEqualTo(holdsBack == null ? List.of() : List.of(new Step.Lock("redlock", holdsBack, false)));
     }
 
     @Test
