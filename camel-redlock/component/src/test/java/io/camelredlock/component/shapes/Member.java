@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
+import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.seda.SedaComponent;
 
 /** A member with default options that has the routes of several cases. Its records outlast its stop. */
@@ -33,7 +34,11 @@ final class Member {
         member.route(TestRoutes.of(r -> {
                     r.from("direct:dead").stop();
                     r.from("seda:dead").stop();
-                    ledgers.forEach(ledger -> ledger.played.addRoutes(r, name, ledger));
+                    addCases(r, name, ledgers, false);
+                }))
+                .route(TestRoutes.of(r -> {
+                    r.intercept().process(exchange -> {});
+                    addCases(r, name, ledgers, true);
                 }))
                 .start();
         engine = Internals.engineOf(member.context.getComponent("redlock", RedlockComponent.class));
@@ -42,6 +47,12 @@ final class Member {
                 .map(ledger -> ledger.played)
                 .filter(played -> played.feature() == Feature.MASTER)
                 .forEach(played -> views.put(played.name(), member.peek(played.name())));
+    }
+
+    private static void addCases(RouteBuilder r, String name, List<Ledger> ledgers, boolean intercepted) {
+        ledgers.stream()
+                .filter(ledger -> ledger.played.isIntercepted() == intercepted)
+                .forEach(ledger -> ledger.played.addRoutes(r, name, ledger));
     }
 
     CamelContext context() {

@@ -93,6 +93,11 @@ record ShapeCase(Feature feature, Shape shape, boolean inside, Nesting nesting, 
         return feature + (inside ? "-inside-" : "-around-") + shape + "-" + nesting + "-" + ending;
     }
 
+    /** Half of the cases run under a foreign interceptor, and the next seed takes the other half. */
+    boolean isIntercepted() {
+        return (Integer.bitCount(name().hashCode()) + Long.getLong("shapes.seed", 1)) % 2 == 0;
+    }
+
     List<String> parts() {
         return shape.has(Trait.PARTS) ? PARTS : List.of(critical());
     }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TermCheck {
 
-    private static final Set<String> HANDLERS = Set.of("onException", "onCompletion", "doCatch", "doFinally");
+    private static final Set<String> HANDLERS =
+            Set.of("onException", "onCompletion", "doCatch", "doFinally", "intercept");
 
     /** The steps directly below these get copies for which nobody waits. */
     private static final Set<String> COLLECTING = Set.of("aggregate", "resequence");

@@ -22,9 +22,7 @@ import org.apache.camel.Route;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.processor.SendDynamicProcessor;
 import org.apache.camel.processor.SendProcessor;
-import org.apache.camel.spi.WrapAwareProcessor;
 import org.apache.camel.support.ExchangeHelper;
-import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +42,11 @@ import org.jspecify.annotations.Nullable;
  * StepErrors                                                   turns an Error into a failure, which all above then see
  * </pre>
  */
-final class GuardedStep extends DelegateAsyncProcessor implements WrapAwareProcessor {
+final class GuardedStep extends StepWrapper {
 
-    private static final Set<String> HANDLERS = Set.of("doCatch", "doFinally", "onFallback", "onCompletion");
+    /** The steps of intercept() also run before those of a handler. */
+    private static final Set<String> HANDLERS =
+            Set.of("doCatch", "doFinally", "onFallback", "onCompletion", "intercept");
 
     private final LossCheck loss;
     private final TermCheck term;
@@ -71,12 +71,6 @@ final class GuardedStep extends DelegateAsyncProcessor implements WrapAwareProce
         isForFailures = path.contains("onException");
         isOfHandler = !Collections.disjoint(path, HANDLERS);
         followsTransactedJms = definition.getParent() instanceof RouteDefinition ? null : false;
-    }
-
-    /** Without this interface, Camel would add a wrapper of its own. */
-    @Override
-    public Processor getWrapped() {
-        return processor;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.NamedNode;
+import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.processor.RollbackProcessor;
@@ -16,10 +17,21 @@ import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.InterceptStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** Wraps each step in a {@link GuardedStep}, and a few of Camel's patterns in a wrapper of their own. Thread-safe. */
-public final class LossGuard implements InterceptStrategy {
+/**
+ * Wraps each step in a {@link GuardedStep}, and a few of Camel's patterns in a wrapper of their own. Thread-safe.
+ *
+ * <p>It comes inside all other interceptors, because they may change the thread or swallow an Error of the step. Their
+ * own code may fail under a lock too, so a second instance guards it from outside. Without them, that one adds nothing.
+ */
+public final class LossGuard implements InterceptStrategy, Ordered {
 
-    private final AtomicBoolean warned = new AtomicBoolean();
+    private final int order;
+    private final AtomicBoolean warned;
+
+    private LossGuard(int order, AtomicBoolean warned) {
+        this.order = order;
+        this.warned = warned;
+    }
 
     /**
      * Guards the routes that are created from now on. The component and the service call this too, as Camel 4.14 loads
@@ -30,9 +42,16 @@ public final class LossGuard implements InterceptStrategy {
         boolean present = context.getCamelContextExtension().getInterceptStrategies().stream()
                 .anyMatch(LossGuard.class::isInstance);
         if (!present) {
-            context.getCamelContextExtension().addInterceptStrategy(new LossGuard());
+            AtomicBoolean warned = new AtomicBoolean();
+            context.getCamelContextExtension().addInterceptStrategy(new LossGuard(LOWEST, warned));
+            context.getCamelContextExtension().addInterceptStrategy(new LossGuard(HIGHEST, warned));
             context.addLifecycleStrategy(new ShapeWarnings());
         }
+    }
+
+    @Override
+    public int getOrder() {
+        return order;
     }
 
     public boolean hasWarned() {
@@ -46,11 +65,18 @@ public final class LossGuard implements InterceptStrategy {
         List<String> path = Stream.iterate(definition, Objects::nonNull, NamedNode::getParent)
                 .map(NamedNode::getShortName)
                 .toList();
+        if (order == HIGHEST) {
+            return target instanceof StepWrapper
+                    ? target
+                    : new GuardedStep(context, definition, path, plain, target, warned);
+        }
         Processor step = target;
         if (!path.contains("onException")) {
-            step = path.get(0).equals("circuitBreaker") ? new CircuitBreakerSteps(step) : SharedUnitOfWork.of(step);
+            step = path.get(0).equals("circuitBreaker")
+                    ? new CircuitBreakerSteps(step)
+                    : SharedUnitOfWork.of(plain, step);
         }
-        step = AggregationErrors.watch(context, target, step);
+        step = AggregationErrors.watch(context, plain, step);
         step = new GuardedStep(context, definition, path, plain, step, warned);
         // The remaining wrappers must see the failure that the guard makes of an Error or a lost lock.
         step = TransactedStep.of(context, definition, plain, step);

@@ -26,11 +26,11 @@ final class SharedUnitOfWork extends DelegateAsyncProcessor {
     }
 
     /** Returns any other kind of step unchanged. */
-    static Processor of(Processor step) {
-        if (step instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
-            return new SharedUnitOfWork(parts, !parts.isParallelProcessing());
+    static Processor of(Processor plain, Processor step) {
+        if (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
+            return new SharedUnitOfWork(step, !parts.isParallelProcessing());
         }
-        return step instanceof LoopProcessor loop && loop.isCopy() ? new SharedUnitOfWork(loop, true) : step;
+        return plain instanceof LoopProcessor loop && loop.isCopy() ? new SharedUnitOfWork(step, true) : step;
     }
 
     @Override

@@ -19,12 +19,11 @@ import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
 import org.apache.camel.processor.errorhandler.ErrorHandlerSupport;
 import org.apache.camel.spi.TransactedPolicy;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
-import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionDefinition;
 
 /** Reports the begin and the end of a transacted step to its {@link TransactedScope}. Thread-safe. */
-final class TransactedStep extends DelegateAsyncProcessor {
+final class TransactedStep extends StepWrapper {
 
     private static final boolean HAS_SPRING = Libraries.has("org.apache.camel.spring.spi.SpringTransactionPolicy");
     private static final boolean HAS_JTA = Libraries.has("org.apache.camel.jta.JtaTransactionErrorHandler");
@@ -100,7 +99,7 @@ final class TransactedStep extends DelegateAsyncProcessor {
     }
 
     /** Wraps a step that may be the last one in a transaction. */
-    static final class InnerStep extends DelegateAsyncProcessor {
+    static final class InnerStep extends StepWrapper {
 
         InnerStep(Processor step) {
             super(step);

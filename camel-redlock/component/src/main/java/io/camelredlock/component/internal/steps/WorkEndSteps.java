@@ -9,11 +9,10 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.IdempotentRepository;
-import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 
 /** Shows {@link WorkEnd} the end of the steps of an idempotentConsumer, which Camel does not report. Thread-safe. */
-public final class WorkEndSteps extends DelegateAsyncProcessor {
+public final class WorkEndSteps extends StepWrapper {
 
     /** An idempotentConsumer asks its repository first of all, on the thread that entered it. */
     private static final ThreadLocal<@Nullable Block> ENTERING = new ThreadLocal<>();
