@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.routes.LockTransfer;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.MessageTransaction;
+import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.component.internal.work.WorkEnd;
 import java.util.Collections;
 import java.util.List;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * KeptLocks           notes the locks of the calling thread
  * SavedProperties     saves what LossCheck needs               restores what the step has removed
  * TermCheck           fails the item of a former leader        counts a failure after the term as a refusal
+ * StepCalls           shows the exchange to calls of the step  hides it as soon as the step frees the thread
  * StepErrors                                                   turns an Error into a failure, which all above then see
  * </pre>
  */
@@ -98,9 +100,14 @@ final class GuardedStep extends StepWrapper {
             after.done(true);
             return true;
         }
-        return StepErrors.appliesTo(exchange)
-                ? StepErrors.run(processor, exchange, admitted)
-                : processor.process(exchange, admitted);
+        Exchange outer = StepCalls.enter(exchange);
+        try {
+            return StepErrors.appliesTo(exchange)
+                    ? StepErrors.run(processor, exchange, admitted)
+                    : processor.process(exchange, admitted);
+        } finally {
+            StepCalls.leave(outer);
+        }
     }
 
     private boolean followsTransactedJms(Exchange exchange) {
