@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.component.internal.balance.Balancer;
 import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.IdleWatch;
@@ -132,7 +133,7 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
         if (isShutdown()) {
             throw new IllegalStateException("RedlockClusterService is shut down: start it, or its context");
         }
-        return views.member().engine().redlock();
+        return StepCalls.attachTo(views.member().engine(), getCamelContext());
     }
 
     /** Reads the options of the engine through the getters, which a subclass may override. */

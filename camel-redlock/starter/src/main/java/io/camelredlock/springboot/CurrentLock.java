@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import io.camelredlock.springboot.internal.lock.MethodLocks;
+import java.util.function.LongSupplier;
+import java.util.List;
+import java.util.Map;
+
+/** Tells a method with {@link WithLock} about its lock. You may pass an instance to other threads. */
+public final class CurrentLock {
+
+    private final MethodLocks locks;
+
+    private CurrentLock(MethodLocks locks) {
+        this.locks = locks;
+    }
+
+    /**
+     * Returns the lock of the innermost annotated method that this thread runs.
+     *
+     * @throws IllegalStateException if it runs none
+     */
+    public static CurrentLock get() {
+        return new CurrentLock(MethodLocks.current());
+    }
+
+    /** For a unit test: runs the code as if it had this lock, without Spring or Redis. It excludes nobody. */
+    public static void runAs(String name, long fencingToken, Runnable code) {
+        Runnable leave = MethodLocks.pretended(List.of(name), fencingToken).enter();
+        try {
+            code.run();
+        } finally {
+            leave.run();
+        }
+    }
+
+    /**
+     * Returns a number that is higher than that of every earlier holder of the lock, or of the same permit.
+     *
+     * @throws IllegalStateException if the method locks several names, or fencing is off
+     */
+    public long fencingToken() {
+        if (locks.tokens().size() > 1) {
+            throw new IllegalStateException("The method locks several names. Call fencingToken(name).");
+        }
+        return locks.tokens().values().iterator().next().getAsLong();
+    }
+
+    /**
+     * Returns the fencing token of one of several names.
+     *
+     * @throws IllegalArgumentException if the method does not lock that name
+     */
+    public long fencingToken(String name) {
+        LongSupplier token = locks.tokens().get(name);
+        if (token == null) {
+            throw new IllegalArgumentException("The method locks " + locks.tokens().keySet() + ", not '" + name + "'.");
+        }
+        return token.getAsLong();
+    }
+
+    /** Returns whether the lock has ended. The method should then stop. It asks no node. */
+    public boolean isLost() {
+        return locks.entries().stream().anyMatch(entry -> !entry.lease().isValid());
+    }
+}

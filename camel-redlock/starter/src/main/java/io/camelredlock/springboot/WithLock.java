@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import java.lang.annotation.Retention;
+import org.springframework.aot.hint.annotation.Reflective;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Runs a method of a bean under a lock, on the caller's thread. A call from the same class passes no proxy, and takes no lock.
+ *
+ * <p>The lock begins before the method's own transaction, and lasts until that and the caller's have ended. If it is lost before the
+ * method returns or a transaction commits, the caller gets a {@link io.camelredlock.core.LeaseLostException} and the transaction rolls
+ * back. If it stays taken, the caller gets a {@link io.camelredlock.core.LockTakenException}. {@link CurrentLock} has the fencing token.
+ *
+ * <p>A thread re-enters the locks that it holds, which keep their first {@code ttl} and {@code maxHold}. Every text may contain
+ * <code>${...}</code> from the settings. Durations look like {@code 500ms}, {@code 2s} or {@code PT2S}.
+ */
+@Documented
+@Reflective
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface WithLock {
+
+    /**
+     * The names, of which the method locks all or none. Each is a template with SpEL over the arguments, such as
+     * <code>order-#{#id}</code>. A part that is a collection gives one name for each element.
+     */
+    String[] value();
+
+    /** How long to wait for a taken lock; 0 tries once. The default is the engine's timeout. */
+    String timeout() default "";
+
+    /** How long the lock outlives a crashed holder. The default is the engine's ttl. */
+    String ttl() default "";
+
+    /** How long the engine extends the lock, so that a stuck method does not block others for ever. */
+    String maxHold() default "5m";
+
+    /** How many calls may run at once, up to 32. With more than one, each call takes a permit of its own and returns it at its end. */
+    int permits() default 1;
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot.internal.lock;
+
+import io.camelredlock.springboot.internal.engine.CurrentEngine;
+import org.aopalliance.intercept.MethodInterceptor;
+import static org.awaitility.Awaitility.await;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import io.camelredlock.core.recipes.Permits;
+import java.util.function.LongSupplier;
+import java.util.Objects;
+import io.camelredlock.core.ThreadLocks;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Resource;
+import java.util.Set;
+import java.util.Optional;
+import java.util.TreeMap;
+import io.camelredlock.core.Redlock;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.aopalliance.intercept.MethodInvocation;
+import io.camelredlock.core.LockTakenException;
+import java.util.concurrent.ConcurrentHashMap;
+import io.camelredlock.core.LeaseRequest;
+
+/**
+ * Runs a method under its lock. Thread-safe.
+ *
+ * <p>A call passes {@code @Async}, then {@link #invoke}, then Spring's transaction, and then {@link #inTransaction}. The first of
+ * our two parts takes the lock and gives the caller's transaction an entry into it. The second does the same for the method's own
+ * transaction. The engine releases the lock when the call and both transactions have closed their entries.
+ */
+final class LockInterceptor implements MethodInterceptor {
+
+    private record EnginePermits(Redlock engine, Permits permits) {}
+
+    private final LockedMethods methods;
+    private final Map<Integer, EnginePermits> permits = new ConcurrentHashMap<>();
+
+    LockInterceptor(LockedMethods methods) {
+        this.methods = methods;
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+        Class<?> bean = Objects.requireNonNull(call.getThis()).getClass();
+        LockedMethod method = Objects.requireNonNull(methods.find(call.getMethod(), bean));
+        Redlock engine = methods.engine(method);
+        if (CurrentEngine.isMock(engine)) {
+            return run(call, MethodLocks.pretended(method.names(call.getArguments()).toList(), 0));
+        }
+        LeaseRequest request = method.request(engine, call.getArguments());
+        List<String> names = request.resources().stream().map(Resource::name).toList();
+        if (method.permits() == 1) {
+            List<ThreadLocks.Entry> entries = await(method, () -> engine.threadLocks().enter(request));
+            return run(call, new MethodLocks(tokens(names, entries), entries, false));
+        }
+        try (Lease permit = await(method, () -> permits(engine, method.permits()).acquire(request))
+                .orElseThrow(() -> new LockTakenException(names, Optional.empty()))) {
+            List<ThreadLocks.Entry> entries = List.of(engine.threadLocks().track(permit));
+            return run(call, new MethodLocks(Map.of(names.get(0), permit::fencingToken), entries, MethodLocks.isInTransaction()));
+        }
+    }
+
+    private static @Nullable Object run(MethodInvocation call, MethodLocks locks) throws Throwable {
+        Runnable leave = locks.enter();
+        try {
+            locks.joinTransaction();
+            Object result = call.proceed();
+            if (result instanceof Future<?> work) {
+                awaitEnd(work);
+            }
+            return result;
+        } finally {
+            leave.run();
+            locks.entries().forEach(ThreadLocks.Entry::close);
+        }
+    }
+
+    static @Nullable Object inTransaction(MethodInvocation call) throws Throwable {
+        MethodLocks locks = MethodLocks.current();
+        locks.throwIfLost(); // The wait for a database connection may have been long.
+        Object result;
+        try {
+            result = call.proceed();
+        } finally {
+            locks.joinTransaction(); // Only now, so that the check follows the callbacks that the method has registered.
+        }
+        locks.throwIfLost();
+        return result;
+    }
+
+    /** With {@code @Async}, Spring would wait for the future on this thread anyway, but without the lock. */
+    private static void awaitEnd(Future<?> work) {
+        try {
+            work.get();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | CancellationException failed) {
+            // The future reports it to the caller.
+        }
+    }
+
+    private static <T> T await(LockedMethod method, Callable<T> acquisition) throws Exception {
+        try {
+            return acquisition.call();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(method + ": The thread was interrupted while it waited for the lock.", interrupted);
+        }
+    }
+
+    private static Map<String, LongSupplier> tokens(List<String> names, List<ThreadLocks.Entry> entries) {
+        Map<String, LongSupplier> tokens = new TreeMap<>();
+        for (ThreadLocks.Entry entry : entries) {
+            entry.lease().resources().forEach(name -> tokens.put(name, () -> entry.lease().fencingToken(name)));
+        }
+        tokens.keySet().retainAll(Set.copyOf(names));
+        return tokens;
+    }
+
+    private Permits permits(Redlock engine, int count) {
+        return permits.compute(count, (same, known) -> known != null && known.engine().equals(engine) ? known : new EnginePermits(engine, new Permits(engine, count))).permits();
+    }
+}

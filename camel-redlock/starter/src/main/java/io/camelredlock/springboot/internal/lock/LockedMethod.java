@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot.internal.lock;
+
+import org.springframework.expression.ExpressionException;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Callable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.KotlinDetector;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.Set;
+import io.camelredlock.springboot.WithLock;
+import java.util.Optional;
+import io.camelredlock.core.Redlock;
+import java.util.stream.Stream;
+import org.springframework.util.ClassUtils;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.concurrent.Future;
+import java.util.concurrent.CompletionStage;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
+import java.lang.reflect.Proxy;
+import java.util.stream.BaseStream;
+import io.camelredlock.core.LeaseRequest;
+
+/** A method with {@link WithLock} that a lock can protect, and its options. Thread-safe. */
+final class LockedMethod {
+
+    private static final int MOST_PERMITS = 32;
+    private static final List<Class<?>> LATE_RESULTS = List.of(Future.class, CompletionStage.class, Flow.Publisher.class, Callable.class, BaseStream.class);
+
+    /** By name, because the application may lack Spring MVC. */
+    private static final Set<String> LATE_WEB_RESULTS = Set.of("DeferredResult", "WebAsyncTask", "ResponseBodyEmitter", "SseEmitter", "StreamingResponseBody");
+
+    private final Method method;
+    private final List<NameTemplate> templates;
+    private final Optional<Duration> timeout;
+    private final Optional<Duration> ttl;
+    private final Duration maxHold;
+    private final int permits;
+
+    /** Throws an {@link IllegalArgumentException} that says what to write instead. */
+    LockedMethod(Method method, Class<?> bean, WithLock lock, UnaryOperator<String> settings) {
+        this.method = method;
+        try {
+            checkShape(method, bean);
+            templates = Stream.of(lock.value()).map(name -> new NameTemplate(settings.apply(name), method)).toList();
+            timeout = duration("timeout", settings.apply(lock.timeout()), 0);
+            ttl = duration("ttl", settings.apply(lock.ttl()), 1);
+            maxHold = duration("maxHold", settings.apply(lock.maxHold()), 1)
+                    .orElseThrow(() -> new IllegalArgumentException("maxHold is empty. Give a duration such as 5m."));
+            permits = lock.permits();
+            require(!templates.isEmpty(), "It names no lock. Write a template such as order-#{#id}.");
+            require(permits >= 1 && permits <= MOST_PERMITS, "permits must be between 1 and " + MOST_PERMITS + ".");
+            require(permits == 1 || templates.size() == 1, "permits need exactly one name.");
+        } catch (IllegalArgumentException | ExpressionException wrong) {
+            throw refusal(wrong);
+        }
+    }
+
+    private static void checkShape(Method method, Class<?> bean) {
+        require((method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
+                "Spring cannot intercept a private, static or final method. Remove that modifier, and call the method from another bean.");
+        require(!Modifier.isFinal(bean.getModifiers()) || Proxy.isProxyClass(bean),
+                "Spring cannot intercept the methods of a final class. Remove that modifier.");
+        boolean isAsync = AnnotatedElementUtils.hasAnnotation(method, Async.class) || AnnotatedElementUtils.hasAnnotation(bean, Async.class);
+        boolean endsLater = KotlinDetector.isSuspendingFunction(method) || isLate(ResolvableType.forMethodReturnType(method, bean));
+        require(!endsLater || (isAsync && Future.class.isAssignableFrom(method.getReturnType())),
+                "Its work goes on after it has returned, when the lock has ended. Return the finished result, add @Async to a"
+                        + " method that returns a future, or call Redlock.acquireAsync and release the lease when the work ends.");
+    }
+
+    private static boolean isLate(ResolvableType result) {
+        Class<?> type = result.toClass();
+        boolean isOfSpring = type.getName().startsWith("org.springframework.");
+        return LATE_RESULTS.stream().anyMatch(late -> late.isAssignableFrom(type))
+                || ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null
+                || (isOfSpring && LATE_WEB_RESULTS.contains(type.getSimpleName()))
+                || (isOfSpring && type.getSimpleName().equals("ResponseEntity") && isLate(result.getGeneric()));
+    }
+
+    private static Optional<Duration> duration(String option, String text, long leastMillis) {
+        if (text.isBlank()) {
+            return Optional.empty();
+        }
+        String advice = option + " is '" + text + "'. Give a duration of at least " + leastMillis + " ms, such as 2s.";
+        Duration value;
+        try {
+            value = DurationFormatterUtils.detectAndParse(text.strip());
+        } catch (IllegalArgumentException unreadable) {
+            throw new IllegalArgumentException(advice, unreadable);
+        }
+        require(value.toMillis() >= leastMillis, advice);
+        return Optional.of(value);
+    }
+
+    private static void require(boolean condition, String advice) {
+        if (!condition) {
+            throw new IllegalArgumentException(advice);
+        }
+    }
+
+    LeaseRequest request(Redlock engine, Object[] arguments) {
+        return request(engine, names(arguments));
+    }
+
+    Stream<String> names(Object[] arguments) {
+        return templates.stream().flatMap(template -> template.names(arguments).stream());
+    }
+
+    /** Only the engine knows the limits of the ttl. */
+    void checkOptions(Redlock engine) {
+        request(engine, Stream.of("any"));
+    }
+
+    private LeaseRequest request(Redlock engine, Stream<String> names) {
+        try {
+            LeaseRequest usual = engine.request(names.toArray(String[]::new));
+            LeaseRequest request = usual.autoExtend(true).maxHold(maxHold).timeout(timeout.orElse(usual.timeout())).ttl(ttl.orElse(usual.ttl()));
+            engine.check(request);
+            return request;
+        } catch (IllegalArgumentException wrong) {
+            throw refusal(wrong);
+        }
+    }
+
+    int permits() {
+        return permits;
+    }
+
+    private IllegalArgumentException refusal(RuntimeException cause) {
+        return new IllegalArgumentException(this + ": " + cause.getMessage(), cause);
+    }
+
+    @Override
+    public String toString() {
+        return "@WithLock on " + ClassUtils.getQualifiedMethodName(method);
+    }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot.internal.lock;
+
+import java.util.TreeMap;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import java.util.function.LongSupplier;
+import io.camelredlock.core.AbortSignal;
+import org.jspecify.annotations.Nullable;
+import io.camelredlock.core.ThreadLocks;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The locks of one call of an annotated method.
+ *
+ * @param tokens the fencing token of each name
+ * @param endsBeforeCommit true for a permit in the caller's transaction, whose next call would otherwise wait for it
+ */
+public record MethodLocks(Map<String, LongSupplier> tokens, List<ThreadLocks.Entry> entries, boolean endsBeforeCommit) {
+
+    private static final ThreadLocal<@Nullable MethodLocks> CURRENT = new ThreadLocal<>();
+
+    /** For a test without Redis. */
+    public static MethodLocks pretended(List<String> names, long fencingToken) {
+        Map<String, LongSupplier> tokens = new TreeMap<>();
+        names.forEach(name -> tokens.put(name, () -> fencingToken));
+        return new MethodLocks(tokens, List.of(), false);
+    }
+
+    public static MethodLocks current() {
+        MethodLocks locks = CURRENT.get();
+        if (locks == null) {
+            throw new IllegalStateException("This thread has no lock of @WithLock. Call the method from another bean, because a call"
+                    + " from the same class takes no lock. In a unit test, use CurrentLock.runAs.");
+        }
+        return locks;
+    }
+
+    /** Makes these the locks of this thread, until the result runs. */
+    public Runnable enter() {
+        MethodLocks outer = CURRENT.get();
+        CURRENT.set(this);
+        return () -> CURRENT.set(outer);
+    }
+
+    void throwIfLost() {
+        entries.forEach(entry -> AbortSignal.of(entry.lease()).throwIfAborted());
+    }
+
+    static boolean isInTransaction() {
+        return TransactionSynchronizationManager.isSynchronizationActive() && TransactionSynchronizationManager.isActualTransactionActive();
+    }
+
+    /** Keeps the locks until the present transaction ends, and rolls it back if one of them is lost. */
+    void joinTransaction() {
+        if (isInTransaction() && !endsBeforeCommit) {
+            TransactionSynchronizationManager.registerSynchronization(new LossCheck(this));
+            entries.forEach(entry -> TransactionSynchronizationManager.registerSynchronization(new Keeper(entry.keep())));
+        }
+    }
+
+    private record LossCheck(MethodLocks locks) implements TransactionSynchronization {
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            locks.throwIfLost();
+        }
+    }
+
+    private record Keeper(ThreadLocks.Entry kept) implements TransactionSynchronization {
+
+        /** Runs before the application's listeners, which may wait for another thread that needs the lock. */
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            kept.close();
+        }
+    }
+}

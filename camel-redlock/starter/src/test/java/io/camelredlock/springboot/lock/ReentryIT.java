@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot.lock;
+
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.camelredlock.component.LockNotAcquiredException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
+import io.camelredlock.core.LockTakenException;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import org.junit.jupiter.params.provider.Arguments;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Crosses all the ways in which one thread can take a lock twice. */
+@Tag("slow")
+final class ReentryIT extends OneShop {
+
+    private static final List<String> CALLS = List.of("annotation", "use", "lock");
+    private static final List<String> ALL = List.of("annotation", "use", "lock", "step");
+
+    static Stream<Arguments> nested() {
+        return ALL.stream().flatMap(outer -> CALLS.stream().map(inner -> Arguments.of(outer, inner)));
+    }
+
+    static Stream<Arguments> inARow() {
+        return Stream.of("annotation", "step").flatMap(first -> ALL.stream().flatMap(second -> ALL.stream().map(third -> Arguments.of(first, second, third))));
+    }
+
+    static List<String> calls() {
+        return CALLS;
+    }
+
+    @ParameterizedTest
+    @MethodSource("nested")
+    void anInnerCallReentersAndTheLeaseEndsWithTheOuter(String outer, String inner) {
+        Runnable nested = () -> shop.under(outer, a, () -> {
+            String lease = shop.key(a).orElseThrow();
+            shop.under(inner, a, () -> shop.write(a));
+            assertThat(shop.key(a)).contains(lease);
+        });
+
+        nested.run();
+        shop.awaitFree(a);
+        shop.inTransaction(() -> {
+            nested.run();
+            assertThat(shop.key(a).isPresent()).isEqualTo(outer.equals("step") || List.of(outer, inner).contains("annotation"));
+        });
+
+        assertThat(shop.rows(a)).isEqualTo(2);
+        shop.awaitFree(a);
+    }
+
+    @ParameterizedTest
+    @MethodSource("inARow")
+    void aTransactionSharesTheLockThatItKeeps(String first, String second, String third) {
+        List<String> leases = new ArrayList<>();
+        Runnable note = () -> leases.add(shop.key(a).orElseThrow());
+        shop.inTransaction(() -> {
+            List.of(first, second).forEach(way -> shop.under(way, a, note));
+            shop.under(third, a, () -> shop.under("annotation", a, note));
+            note.run();
+        });
+
+        assertThat(leases).hasSize(4).containsOnly(leases.get(0));
+        shop.awaitFree(a);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"annotation", "use", "step"})
+    void theLastEntryMayBeTheInnerOne(String outer) {
+        Lock lock = shop.redlock.lock("order-" + a);
+        shop.under(outer, a, lock::lock);
+        assertThat(shop.other.tryAcquire("order-" + a)).isEmpty();
+
+        lock.unlock();
+        shop.awaitFree(a);
+    }
+
+    @ParameterizedTest
+    @MethodSource("calls")
+    void aStepInsideARunningCallWaitsAndFreesNothing(String outer) {
+        Runnable nested = () -> shop.under(outer, a, () -> assertStepIsRefused(a));
+
+        nested.run();
+        shop.inTransaction(() -> {
+            shop.under("step", a, () -> {});
+            nested.run();
+            assertThat(shop.key(a)).isPresent();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"annotation", "step", "early"})
+    void noStepFreesTheLockOfAMethodBeforeTheCommit(String outer) throws Exception {
+        shop.other.acquire(shop.request(b)).orElseThrow();
+        shop.inTransaction(() -> {
+            shop.under(outer, a, () -> shop.orders.locked(a, () -> {}));
+            assertStepIsRefused(b);
+            assertThat(shop.key(a)).isPresent();
+        });
+        shop.awaitFree(a);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallWaitsForAnExchangeThatHasLeftWithTheKeptLock(boolean commitsFirst) {
+        CompletableFuture<?> mayEnd = new CompletableFuture<>();
+        shop.inTransaction(() -> {
+            shop.orders.locked(a, () -> {});
+            shop.under("queue", a, mayEnd::join);
+            assertMethodIsRefused();
+            if (!commitsFirst) {
+                mayEnd.complete(null);
+                shop.orders.locked(a, () -> {});
+            }
+        });
+        assertThat(shop.key(a).isPresent()).isEqualTo(commitsFirst);
+        mayEnd.complete(null);
+        shop.awaitFree(a);
+    }
+
+    @Test
+    void parallelPartsTakeTurnsUnderTheLockOfTheirOriginal() {
+        CompletableFuture<LockTakenException> refusal = new CompletableFuture<>();
+        shop.under("parts", a, () -> {
+            try {
+                shop.orders.impatient(a, () -> {
+                    shop.write(a);
+                    Shop.soon().until(refusal::isDone);
+                });
+            } catch (LockTakenException taken) {
+                refusal.complete(taken);
+            }
+        });
+        assertThat(shop.rows(a)).isOne();
+
+        shop.under("parts", a, () -> shop.orders.locked(a, () -> shop.write(b)));
+        assertThat(shop.rows(b)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"annotation", "use", "lock", "step"})
+    void neitherAnotherThreadNorTryAcquireReenters(String outer) {
+        shop.under(outer, a, () -> {
+            Shop.elsewhere(this::assertMethodIsRefused).join();
+            assertThat(shop.redlock.tryAcquire("order-" + a)).isEmpty();
+        });
+    }
+
+    @Test
+    void acquiredLeasesAndPermitsAreNeverReentered() throws Exception {
+        shop.other.acquire(shop.request(a + "#2").autoExtend(true)).orElseThrow();
+
+        shop.under("acquire", a, this::assertMethodIsRefused);
+        shop.orders.limited(a, this::assertMethodIsRefused);
+        shop.under("permit", a, this::assertMethodIsRefused);
+    }
+
+    private void assertMethodIsRefused() {
+        assertThatThrownBy(() -> shop.orders.impatient(a, () -> {})).isInstanceOf(LockTakenException.class);
+    }
+
+    private void assertStepIsRefused(String id) {
+        assertThatThrownBy(() -> shop.under("step", id, () -> {})).hasRootCauseInstanceOf(LockNotAcquiredException.class);
+    }
+}
