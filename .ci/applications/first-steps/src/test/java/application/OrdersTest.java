@@ -2,8 +2,10 @@
 package application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.LockTakenException;
 import io.camelredlock.core.Redlock;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -15,8 +17,8 @@ class OrdersTest {
     @Test
     void refusesOnlyTheLockedOrder(@Autowired Orders orders, @Autowired Redlock redlock) throws Exception {
         try (Lease other = redlock.acquire(redlock.request("order-7")).orElseThrow()) {
-            assertThat(orders.change("7", () -> {})).isEqualTo("busy");
-            assertThat(orders.change("8", () -> {})).isEqualTo("changed");
+            assertThatThrownBy(() -> orders.change("7")).isInstanceOf(LockTakenException.class);
+            assertThat(orders.change("8")).startsWith("Changed order 8");
         }
     }
 }

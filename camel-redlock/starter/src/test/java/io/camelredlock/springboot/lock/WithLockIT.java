@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
+import org.apache.camel.support.EventNotifierSupport;
+import org.apache.camel.spi.CamelEvent;
 import org.junit.jupiter.params.provider.ValueSource;
 import java.util.stream.IntStream;
 import io.camelredlock.core.Lease;
@@ -36,7 +38,30 @@ final class WithLockIT extends OneShop {
 
     @Override
     List<Class<?>> beans() {
-        return List.of(Invoices.class);
+        return List.of(Invoices.class, Audit.class);
+    }
+
+    /** Camel would drop this notifier if the annotated bean depended on Camel. */
+    static class Audit extends EventNotifierSupport {
+
+        private final Invoices invoices;
+        private volatile long token;
+
+        Audit(Invoices invoices) {
+            this.invoices = invoices;
+        }
+
+        @Override
+        public void notify(CamelEvent event) {
+            if (event.getType() == CamelEvent.Type.CamelContextStarted) {
+                token = invoices.save("audit");
+            }
+        }
+    }
+
+    @Test
+    void theAnnotationMakesNoCycleOfBeans() {
+        assertThat(shop.spring.getBean(Audit.class).token).isPositive();
     }
 
     interface Store<T> {
