@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.component.internal.balance.Balancer;
 import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.IdleWatch;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
 import io.camelredlock.component.internal.options.BeanOptions;
 import io.camelredlock.component.internal.steps.LossGuard;
+import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.WireProtocol;

@@ -2,9 +2,8 @@
 package io.camelredlock.springboot;
 
 import io.camelredlock.springboot.internal.lock.MethodLocks;
-import java.util.function.LongSupplier;
 import java.util.List;
-import java.util.Map;
+import java.util.function.LongSupplier;
 
 /** Tells a method with {@link WithLock} about its lock. You may pass an instance to other threads. */
 public final class CurrentLock {
@@ -54,7 +53,8 @@ public final class CurrentLock {
     public long fencingToken(String name) {
         LongSupplier token = locks.tokens().get(name);
         if (token == null) {
-            throw new IllegalArgumentException("The method locks " + locks.tokens().keySet() + ", not '" + name + "'.");
+            throw new IllegalArgumentException(
+                    "The method locks " + locks.tokens().keySet() + ", not '" + name + "'.");
         }
         return token.getAsLong();
     }

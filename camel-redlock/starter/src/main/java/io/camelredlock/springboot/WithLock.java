@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
-import java.lang.annotation.Retention;
-import org.springframework.aot.hint.annotation.Reflective;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.aot.hint.annotation.Reflective;
 
 /**
  * Runs a method of a bean under a lock, on the caller's thread. A call from the same class passes no proxy, and takes no lock.

@@ -11,6 +11,8 @@ import io.camelredlock.component.internal.options.CapturedLog;
 import io.camelredlock.core.Lease;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.PersistenceConfiguration;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -105,6 +108,22 @@ class KeptLocksIT extends OneLockContext {
 
     @Test
     void noLockIsKeptInAfterCommit() {
+        assertNoLockInAfterCommit();
+    }
+
+    @Test
+    @Tag("slow")
+    void norWithJpa() {
+        try (EntityManagerFactory hibernate = new PersistenceConfiguration("kept")
+                .property("jakarta.persistence.nonJtaDataSource", database)
+                .property("hibernate.type.json_format_mapper", "jaxb") // The Jackson of the Kafka broker is too old.
+                .createEntityManagerFactory()) {
+            service.setTransactionManager(new JpaTransactionManager(hibernate));
+            assertNoLockInAfterCommit();
+        }
+    }
+
+    private void assertNoLockInAfterCommit() {
         List<Boolean> valid = new ArrayList<>();
         service.executeWithoutResult(transaction -> {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Redlock;
+import io.camelredlock.springboot.CurrentLock;
 import io.camelredlock.springboot.CurrentTick;
 import io.camelredlock.springboot.OncePerTick;
+import io.camelredlock.springboot.WithLock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.List;
@@ -42,9 +44,19 @@ final class MockedEngineIT {
             written.addAll(List.of(tick.job(), tick.time(), tick.fencingToken(), tick.isLost()));
         }
 
+        @WithLock("sales-#{#region}")
+        boolean isLost(String region) {
+            return CurrentLock.get().isLost();
+        }
+
         List<Object> written() {
             return written;
         }
+    }
+
+    @Test
+    void anAnnotatedMethodRunsAsIfItHadItsLock(@Autowired Report report) {
+        assertThat(report.isLost("north")).isFalse();
     }
 
     @Test

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
-import java.util.UUID;
+import io.camelredlock.testkit.RedisNodes;
 import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.AfterAll;
-import io.camelredlock.testkit.RedisNodes;
 import org.junit.jupiter.api.TestInstance;
 
 /** One application on one Redis for all tests of a class, and two new orders for each test. */

@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.camelredlock.component.LockNotAcquiredException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
 import io.camelredlock.core.LockTakenException;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.locks.Lock;
-import java.util.stream.Stream;
 import java.util.ArrayList;
-import org.junit.jupiter.params.provider.Arguments;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crosses all the ways in which one thread can take a lock twice. */
 @Tag("slow")
@@ -29,7 +30,9 @@ final class ReentryIT extends OneShop {
     }
 
     static Stream<Arguments> inARow() {
-        return Stream.of("annotation", "step").flatMap(first -> ALL.stream().flatMap(second -> ALL.stream().map(third -> Arguments.of(first, second, third))));
+        return Stream.of("annotation", "step")
+                .flatMap(first ->
+                        ALL.stream().flatMap(second -> ALL.stream().map(third -> Arguments.of(first, second, third))));
     }
 
     static List<String> calls() {
@@ -49,7 +52,8 @@ final class ReentryIT extends OneShop {
         shop.awaitFree(a);
         shop.inTransaction(() -> {
             nested.run();
-            assertThat(shop.key(a).isPresent()).isEqualTo(outer.equals("step") || List.of(outer, inner).contains("annotation"));
+            assertThat(shop.key(a).isPresent())
+                    .isEqualTo(outer.equals("step") || List.of(outer, inner).contains("annotation"));
         });
 
         assertThat(shop.rows(a)).isEqualTo(2);
@@ -98,7 +102,7 @@ final class ReentryIT extends OneShop {
     @ParameterizedTest
     @ValueSource(strings = {"annotation", "step", "early"})
     void noStepFreesTheLockOfAMethodBeforeTheCommit(String outer) throws Exception {
-        shop.other.acquire(shop.request(b)).orElseThrow();
+        assertThat(shop.other.acquire(shop.request(b))).isPresent();
         shop.inTransaction(() -> {
             shop.under(outer, a, () -> shop.orders.locked(a, () -> {}));
             assertStepIsRefused(b);
@@ -155,7 +159,7 @@ final class ReentryIT extends OneShop {
 
     @Test
     void acquiredLeasesAndPermitsAreNeverReentered() throws Exception {
-        shop.other.acquire(shop.request(a + "#2").autoExtend(true)).orElseThrow();
+        assertThat(shop.other.acquire(shop.request(a + "#2").autoExtend(true))).isPresent();
 
         shop.under("acquire", a, this::assertMethodIsRefused);
         shop.orders.limited(a, this::assertMethodIsRefused);
@@ -167,6 +171,7 @@ final class ReentryIT extends OneShop {
     }
 
     private void assertStepIsRefused(String id) {
-        assertThatThrownBy(() -> shop.under("step", id, () -> {})).hasRootCauseInstanceOf(LockNotAcquiredException.class);
+        assertThatThrownBy(() -> shop.under("step", id, () -> {}))
+                .hasRootCauseInstanceOf(LockNotAcquiredException.class);
     }
 }

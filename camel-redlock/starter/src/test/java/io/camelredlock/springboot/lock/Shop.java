@@ -1,45 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
-import io.camelredlock.core.Lease;
-import java.util.concurrent.Callable;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.annotation.Transactional;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
-import org.apache.camel.ProducerTemplate;
-import org.springframework.transaction.annotation.EnableTransactionManagement;
-import io.camelredlock.core.recipes.Once;
-import org.springframework.context.annotation.Bean;
-import io.camelredlock.core.AbortSignal;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.scheduling.annotation.Async;
-import org.springframework.context.ConfigurableApplicationContext;
-import io.camelredlock.core.Redlock;
-import org.springframework.context.annotation.Import;
-import io.camelredlock.core.RedlockOptions;
-import org.awaitility.core.ConditionFactory;
-import org.springframework.transaction.support.TransactionTemplate;
-import io.camelredlock.core.Work;
-import java.time.Duration;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import io.camelredlock.jedis.JedisRedlock;
-import java.util.UUID;
-import io.camelredlock.core.LeaseRequest;
-import java.util.concurrent.locks.Lock;
-import io.camelredlock.springboot.WithLock;
-import org.springframework.boot.WebApplicationType;
 import static org.awaitility.Awaitility.await;
-import io.camelredlock.testkit.RedisNodes;
+
+import io.camelredlock.core.AbortSignal;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Work;
+import io.camelredlock.core.recipes.Once;
 import io.camelredlock.jedis.JedisOptions;
-import org.apache.camel.builder.RouteBuilder;
+import io.camelredlock.jedis.JedisRedlock;
+import io.camelredlock.springboot.WithLock;
+import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.List;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.springframework.scheduling.annotation.EnableAsync;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import org.springframework.jdbc.core.JdbcTemplate;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
+import org.apache.camel.ProducerTemplate;
+import org.apache.camel.builder.RouteBuilder;
+import org.awaitility.core.ConditionFactory;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** An application with a database, routes and annotated methods, and a second engine that competes with it. */
 final class Shop implements AutoCloseable {
@@ -60,21 +61,28 @@ final class Shop implements AutoCloseable {
 
         @Bean
         DataSourceTransactionManager transactionManager() {
-            return new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"));
+            return new DataSourceTransactionManager(
+                    new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"));
         }
 
         @Override
         public void configure() {
             errorHandler(noErrorHandler());
             from("direct:lock").toD("redlock:order-${header.id}?synchronous=true&timeout=300ms");
-            from("direct:work").process(exchange -> exchange.getMessage().getBody(Runnable.class).run());
+            from("direct:work")
+                    .process(exchange ->
+                            exchange.getMessage().getBody(Runnable.class).run());
             from("direct:step").to("direct:lock", "direct:work");
             from("direct:early")
                     .toD("redlock:order-${header.id}?holdUntilCommit=false")
                     .to("direct:work")
                     .toD("redlock:order-${header.id}?operation=release");
             from("direct:permit").toD("redlock:order-${header.id}?permits=2").to("direct:work");
-            from("direct:parts").to("direct:lock").multicast().parallelProcessing().to("direct:work", "direct:work");
+            from("direct:parts")
+                    .to("direct:lock")
+                    .multicast()
+                    .parallelProcessing()
+                    .to("direct:work", "direct:work");
             from("direct:queue").to("direct:lock", "seda:queue");
             from("seda:queue").to("direct:work");
         }
@@ -98,7 +106,9 @@ final class Shop implements AutoCloseable {
             work.run();
         }
 
-        @WithLock(value = {"order-#{#from}", "order-#{#p1}"}, timeout = "300ms")
+        @WithLock(
+                value = {"order-#{#from}", "order-#{#p1}"},
+                timeout = "300ms")
         void move(String from, String to, Runnable work) {
             work.run();
         }
@@ -132,7 +142,10 @@ final class Shop implements AutoCloseable {
         spring = new SpringApplicationBuilder(Application.class, Transactions.class)
                 .sources(beans.toArray(Class<?>[]::new))
                 .web(WebApplicationType.NONE)
-                .properties("camel.cluster.redlock.nodes=" + nodes.addresses(), "spring.main.banner-mode=off", "logging.level.root=warn")
+                .properties(
+                        "camel.cluster.redlock.nodes=" + nodes.addresses(),
+                        "spring.main.banner-mode=off",
+                        "logging.level.root=warn")
                 .properties(properties)
                 .run();
         orders = spring.getBean(Orders.class);
@@ -174,7 +187,8 @@ final class Shop implements AutoCloseable {
         switch (way) {
             case "annotation" -> orders.locked(id, work);
             case "use" -> unchecked(() -> redlock.use(request(id), asWork).orElseThrow());
-            case "once" -> unchecked(() -> new Once(redlock, "orders").run(id, asWork).orElseThrow());
+            case "once" ->
+                unchecked(() -> new Once(redlock, "orders").run(id, asWork).orElseThrow());
             case "acquire" -> {
                 try (Lease lease = unchecked(() -> redlock.acquire(request(id))).orElseThrow()) {
                     unchecked(() -> asWork.run(lease, AbortSignal.of(lease)));

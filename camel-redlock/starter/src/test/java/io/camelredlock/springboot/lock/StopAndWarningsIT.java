@@ -1,32 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import io.camelredlock.core.RedlockClosedException;
-import org.springframework.boot.test.system.CapturedOutput;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import io.camelredlock.core.recipes.Once;
-import org.springframework.context.annotation.Bean;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.camelredlock.core.Redlock;
+
 import io.camelredlock.core.LeaseLostException;
-import org.springframework.transaction.support.TransactionTemplate;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockClosedException;
+import io.camelredlock.core.recipes.Once;
+import io.camelredlock.testkit.RedisNodes;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import java.util.UUID;
-import org.springframework.transaction.support.TransactionSynchronization;
-import java.util.concurrent.CountDownLatch;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import io.camelredlock.testkit.RedisNodes;
 import org.junit.jupiter.api.extension.ExtendWith;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Each test needs an engine of its own: to stop it, or to see a warning that it gives only once. */
 @Tag("slow")
@@ -60,15 +61,18 @@ final class StopAndWarningsIT {
         shop = new Shop(nodes, hasOwnEngine ? List.of(OwnEngine.class) : List.of());
         CompletableFuture<?> call = begin(way, () -> shop.orders.locked("nested", () -> {}));
         CountDownLatch looping = new CountDownLatch(1);
-        CompletableFuture<?> loop = Shop.elsewhere(() -> Shop.unchecked(() -> new Once(shop.redlock, "orders").run("loop", (lease, signal) -> {
-            looping.countDown();
-            Shop.soon().until(signal::isAborted);
-            return true;
-        })));
+        CompletableFuture<?> loop = Shop.elsewhere(() ->
+                Shop.unchecked(() -> new Once(shop.redlock, "orders").run("loop", (lease, signal) -> {
+                    looping.countDown();
+                    Shop.soon().until(signal::isAborted);
+                    return true;
+                })));
         looping.await();
 
         CompletableFuture<?> stop = Shop.elsewhere(shop.spring::close);
-        assertThatThrownBy(loop::join).hasCauseInstanceOf(LeaseLostException.class).hasMessageContaining("stopping");
+        assertThatThrownBy(loop::join)
+                .hasCauseInstanceOf(LeaseLostException.class)
+                .hasMessageContaining("stopping");
         assertThatThrownBy(() -> shop.under("use", "late", () -> {})).isInstanceOf(RedlockClosedException.class);
         assertThat(stop).isNotDone();
         mayEnd.complete(null);
@@ -81,11 +85,15 @@ final class StopAndWarningsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"use, camel.main.shutdown-timeout=1", "annotation, spring.lifecycle.timeout-per-shutdown-phase=300ms", "lock, shop.kind=order"})
+    @CsvSource({
+        "use, camel.main.shutdown-timeout=1",
+        "annotation, spring.lifecycle.timeout-per-shutdown-phase=300ms",
+        "lock, shop.kind=order"
+    })
     void aLeaseWhoseWorkOutlastsTheStopIsLeftToExpire(String way, String setting) throws Exception {
         shop = new Shop(nodes, List.of(), "camel.main.shutdown-timeout=3600", setting);
         CompletableFuture<?> call = begin(way, () -> {});
-        shop.redlock.acquire(shop.request("acquired")).orElseThrow();
+        assertThat(shop.redlock.acquire(shop.request("acquired"))).isPresent();
 
         shop.spring.close();
 
@@ -138,7 +146,11 @@ final class StopAndWarningsIT {
     void aCallThatWaitsForItsOwnThreadWarnsOnce(String outer, String inner, CapturedOutput log) {
         shop = new Shop(nodes, List.of(), "camel.cluster.redlock.timeout=300ms");
         for (String id : List.of("7", "8")) {
-            shop.under(outer, id, () -> assertThatThrownBy(() -> shop.under(inner, id, () -> {})).isNotNull());
+            shop.under(
+                    outer,
+                    id,
+                    () -> assertThatThrownBy(() -> shop.under(inner, id, () -> {}))
+                            .isNotNull());
         }
 
         assertThat(log).containsOnlyOnce("waits for its own lock");

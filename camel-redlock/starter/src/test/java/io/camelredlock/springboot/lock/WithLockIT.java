@@ -1,37 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
-import org.apache.camel.support.EventNotifierSupport;
-import org.apache.camel.spi.CamelEvent;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.IntStream;
-import io.camelredlock.core.Lease;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiFunction;
-import java.util.concurrent.CyclicBarrier;
-import org.springframework.transaction.annotation.EnableTransactionManagement;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.springframework.transaction.TransactionExecution;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.springframework.transaction.TransactionExecutionListener;
-import io.camelredlock.core.LeaseLostException;
-import org.junit.jupiter.api.Tag;
-import io.camelredlock.core.LockTakenException;
-import org.junit.jupiter.api.Test;
-import io.micrometer.core.instrument.MeterRegistry;
-import org.apache.camel.CamelContext;
-import org.springframework.transaction.support.TransactionSynchronization;
-import io.camelredlock.springboot.WithLock;
-import io.camelredlock.springboot.CurrentLock;
+
 import io.camelredlock.component.RedlockAdmin;
-import java.util.stream.Stream;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import static org.awaitility.Awaitility.await;
-import java.util.ArrayList;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LockTakenException;
+import io.camelredlock.springboot.CurrentLock;
+import io.camelredlock.springboot.WithLock;
 import io.camelredlock.testkit.RedisNodes;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.spi.CamelEvent;
+import org.apache.camel.support.EventNotifierSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 @Tag("slow")
 final class WithLockIT extends OneShop {
@@ -86,12 +86,14 @@ final class WithLockIT extends OneShop {
 
     @Test
     void aTakenLockNamesItsHolderAndTheOtherNamesStayFree() throws Exception {
-        shop.other.acquire(shop.request(b)).orElseThrow();
+        assertThat(shop.other.acquire(shop.request(b))).isPresent();
         String holder = shop.other.options().memberId();
 
         assertThatThrownBy(() -> shop.orders.move(a, b, () -> shop.write(a)))
                 .hasMessageContainingAll(b, holder)
-                .isInstanceOfSatisfying(LockTakenException.class, taken -> assertThat(taken.holder()).contains(holder));
+                .isInstanceOfSatisfying(
+                        LockTakenException.class,
+                        taken -> assertThat(taken.holder()).contains(holder));
         assertThat(shop.rows(a)).isZero();
         shop.awaitFree(a);
     }
@@ -112,7 +114,8 @@ final class WithLockIT extends OneShop {
 
     @Test
     void aBadNameIsRefusedWithItsMethod() {
-        assertThatThrownBy(() -> shop.orders.locked(new Object(), () -> {})).hasMessageContainingAll("Orders.locked", "#id");
+        assertThatThrownBy(() -> shop.orders.locked(new Object(), () -> {}))
+                .hasMessageContainingAll("Orders.locked", "#id");
     }
 
     @Test
@@ -153,7 +156,8 @@ final class WithLockIT extends OneShop {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void theNextHolderReadsWhatTheCallerHasCommitted(int count) {
-        try (RedisNodes own = RedisNodes.start(count); Shop busy = new Shop(own, List.of())) {
+        try (RedisNodes own = RedisNodes.start(count);
+                Shop busy = new Shop(own, List.of())) {
             List<Integer> read = new CopyOnWriteArrayList<>();
             Runnable pay = () -> busy.inTransaction(() -> {
                 busy.orders.locked(a, () -> read.add(busy.rows(a)));
@@ -168,13 +172,15 @@ final class WithLockIT extends OneShop {
     @Test
     void oppositeOrdersEndByTimeoutAndRollback() {
         CyclicBarrier bothHoldOne = new CyclicBarrier(2);
-        BiFunction<String, String, CompletableFuture<Void>> transaction = (first, second) -> Shop.elsewhere(() -> shop.inTransaction(() -> {
-            shop.orders.locked(first, () -> shop.write(a));
-            Shop.unchecked(bothHoldOne::await);
-            shop.orders.impatient(second, () -> {});
-        }));
+        BiFunction<String, String, CompletableFuture<Void>> transaction =
+                (first, second) -> Shop.elsewhere(() -> shop.inTransaction(() -> {
+                    shop.orders.locked(first, () -> shop.write(a));
+                    Shop.unchecked(bothHoldOne::await);
+                    shop.orders.impatient(second, () -> {});
+                }));
 
-        assertThatThrownBy(CompletableFuture.allOf(transaction.apply(a, b), transaction.apply(b, a))::join).hasCauseInstanceOf(LockTakenException.class);
+        assertThatThrownBy(CompletableFuture.allOf(transaction.apply(a, b), transaction.apply(b, a))::join)
+                .hasCauseInstanceOf(LockTakenException.class);
         assertThat(shop.rows(a)).isLessThan(2);
         List.of(a, b).forEach(shop::awaitFree);
     }
@@ -190,13 +196,15 @@ final class WithLockIT extends OneShop {
 
     @Test
     void aLossInBeforeCommitDoesToo() {
-        assertRolledBack(() -> shop.orders.limited(a, () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                shop.write(a);
-                shop.loseLocks();
-            }
-        })));
+        assertRolledBack(() -> shop.orders.limited(
+                a,
+                () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void beforeCommit(boolean readOnly) {
+                        shop.write(a);
+                        shop.loseLocks();
+                    }
+                })));
     }
 
     @Test
@@ -215,9 +223,11 @@ final class WithLockIT extends OneShop {
     @Test
     void theLockEndsOneTtlAfterMaxHold() {
         assertThatThrownBy(() -> shop.orders.brief(a, () -> {
-            assertThat(nodes.get(0).pttl("redlock:order-" + a)).isLessThanOrEqualTo(2_000);
-            Shop.soon().until(CurrentLock.get()::isLost);
-        })).isInstanceOf(LeaseLostException.class).hasMessageContaining("maxHold");
+                    assertThat(nodes.get(0).pttl("redlock:order-" + a)).isLessThanOrEqualTo(2_000);
+                    Shop.soon().until(CurrentLock.get()::isLost);
+                }))
+                .isInstanceOf(LeaseLostException.class)
+                .hasMessageContaining("maxHold");
     }
 
     @Test
@@ -225,7 +235,12 @@ final class WithLockIT extends OneShop {
         shop.inTransaction(() -> IntStream.range(0, 3).forEach(i -> shop.orders.limited(a, () -> shop.write(a))));
         assertThat(shop.rows(a)).isEqualTo(3);
 
-        shop.orders.limited(a, () -> shop.orders.limited(a, () -> assertThatThrownBy(() -> shop.orders.limited(a, () -> {})).isInstanceOf(LockTakenException.class)));
+        shop.orders.limited(
+                a,
+                () -> shop.orders.limited(
+                        a,
+                        () -> assertThatThrownBy(() -> shop.orders.limited(a, () -> {}))
+                                .isInstanceOf(LockTakenException.class)));
     }
 
     @Test
@@ -253,7 +268,8 @@ final class WithLockIT extends OneShop {
         RedlockAdmin admin = new RedlockAdmin(shop.spring.getBean(CamelContext.class), null, "a test");
         MeterRegistry meters = shop.spring.getBean(MeterRegistry.class);
         shop.orders.locked(a, () -> {
-            assertThat(List.of(admin.overview(), admin.list(100))).allMatch(shown -> shown.toString().contains(a));
+            assertThat(List.of(admin.overview(), admin.list(100)))
+                    .allMatch(shown -> shown.toString().contains(a));
             assertThat(meters.get("redlock.leases").gauge().value()).isEqualTo(1);
         });
     }

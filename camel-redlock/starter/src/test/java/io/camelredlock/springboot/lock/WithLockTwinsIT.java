@@ -1,34 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import io.camelredlock.core.Lease;
-import java.util.concurrent.Callable;
-import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.annotation.Propagation;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import org.springframework.transaction.support.TransactionSynchronization;
-import io.camelredlock.springboot.WithLock;
-import io.camelredlock.twin.Twins;
-import java.util.stream.Stream;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import java.util.List;
-import io.camelredlock.twin.Observations;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.springboot.WithLock;
+import io.camelredlock.twin.Observations;
+import io.camelredlock.twin.Twins;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Calls the same methods with the annotation and without it. The manual lists no difference, so none is allowed. */
 @Tag("slow")
 @Tag("twins")
 final class WithLockTwinsIT extends OneShop {
 
-    enum Propagated { NONE, REQUIRED, REQUIRES_NEW }
+    enum Propagated {
+        NONE,
+        REQUIRED,
+        REQUIRES_NEW
+    }
 
-    enum Ending { RESULT, NULL, UNCHECKED, CHECKED, ERROR, FAILED_COMMIT, CALLER_FAILS }
+    enum Ending {
+        RESULT,
+        NULL,
+        UNCHECKED,
+        CHECKED,
+        ERROR,
+        FAILED_COMMIT,
+        CALLER_FAILS
+    }
 
     record Case(boolean callerHasTransaction, Propagated method, Ending ending, boolean isTaken) {}
 
@@ -74,8 +87,11 @@ final class WithLockTwinsIT extends OneShop {
     }
 
     static Stream<Case> cases() {
-        return Stream.of(false, true).flatMap(caller -> Stream.of(Propagated.values()).flatMap(method -> Stream.of(Ending.values())
-                .flatMap(ending -> Stream.of(false, true).map(taken -> new Case(caller, method, ending, taken)))));
+        return Stream.of(false, true)
+                .flatMap(caller -> Stream.of(Propagated.values())
+                        .flatMap(method -> Stream.of(Ending.values())
+                                .flatMap(ending ->
+                                        Stream.of(false, true).map(taken -> new Case(caller, method, ending, taken)))));
     }
 
     @ParameterizedTest
@@ -83,15 +99,19 @@ final class WithLockTwinsIT extends OneShop {
     void theApplicationSeesTheSame(Case played) throws Exception {
         Observations plain = new Twins<Case>().compare(played, (hasLock, seen) -> {
             String id = hasLock ? a : b;
-            CompletableFuture<?> rival = hasLock && played.isTaken() ? holdUntilSomebodyWaits() : CompletableFuture.completedFuture(null);
+            CompletableFuture<?> rival =
+                    hasLock && played.isTaken() ? holdUntilSomebodyWaits() : CompletableFuture.completedFuture(null);
             Runnable caller = () -> call(played, hasLock, id, seen);
-            seen.add("caller", catchThrowable(played.callerHasTransaction() ? () -> shop.inTransaction(caller) : caller::run));
+            seen.add(
+                    "caller",
+                    catchThrowable(played.callerHasTransaction() ? () -> shop.inTransaction(caller) : caller::run));
             seen.add("rows", shop.rows(id));
             seen.add("lock left", shop.key(id));
             rival.join();
         });
 
-        assertThat(plain.get("transaction")).containsExactly(String.valueOf(played.callerHasTransaction() || played.method() != Propagated.NONE));
+        assertThat(plain.get("transaction"))
+                .containsExactly(String.valueOf(played.callerHasTransaction() || played.method() != Propagated.NONE));
     }
 
     private CompletableFuture<?> holdUntilSomebodyWaits() throws InterruptedException {
@@ -109,11 +129,15 @@ final class WithLockTwinsIT extends OneShop {
             shop.write(id);
             return work(played.ending(), seen);
         };
-        seen.add("failure", catchThrowable(() -> seen.add("result", switch (played.method()) {
-            case NONE -> bean.none(id, work);
-            case REQUIRED -> bean.required(id, work);
-            case REQUIRES_NEW -> bean.requiresNew(id, work);
-        })));
+        seen.add(
+                "failure",
+                catchThrowable(() -> seen.add(
+                        "result",
+                        switch (played.method()) {
+                            case NONE -> bean.none(id, work);
+                            case REQUIRED -> bean.required(id, work);
+                            case REQUIRES_NEW -> bean.requiresNew(id, work);
+                        })));
         if (played.ending() == Ending.CALLER_FAILS) {
             throw new IllegalStateException("the caller fails");
         }

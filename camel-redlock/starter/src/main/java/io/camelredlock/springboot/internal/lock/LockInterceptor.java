@@ -1,30 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import io.camelredlock.springboot.internal.engine.CurrentEngine;
-import org.aopalliance.intercept.MethodInterceptor;
 import static org.awaitility.Awaitility.await;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import io.camelredlock.core.recipes.Permits;
-import java.util.function.LongSupplier;
-import java.util.Objects;
-import io.camelredlock.core.ThreadLocks;
+
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Resource;
-import java.util.Set;
-import java.util.Optional;
-import java.util.TreeMap;
-import io.camelredlock.core.Redlock;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.List;
-import java.util.concurrent.Future;
-import org.aopalliance.intercept.MethodInvocation;
-import io.camelredlock.core.LockTakenException;
-import java.util.concurrent.ConcurrentHashMap;
 import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.LockTakenException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.ThreadLocks;
+import io.camelredlock.core.recipes.Permits;
+import io.camelredlock.springboot.internal.engine.CurrentEngine;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a method under its lock. Thread-safe.
@@ -50,18 +51,25 @@ final class LockInterceptor implements MethodInterceptor {
         LockedMethod method = Objects.requireNonNull(methods.find(call.getMethod(), bean));
         Redlock engine = methods.engine(method);
         if (CurrentEngine.isMock(engine)) {
-            return run(call, MethodLocks.pretended(method.names(call.getArguments()).toList(), 0));
+            return run(
+                    call,
+                    MethodLocks.pretended(method.names(call.getArguments()).toList(), 0));
         }
         LeaseRequest request = method.request(engine, call.getArguments());
         List<String> names = request.resources().stream().map(Resource::name).toList();
         if (method.permits() == 1) {
-            List<ThreadLocks.Entry> entries = await(method, () -> engine.threadLocks().enter(request));
+            List<ThreadLocks.Entry> entries =
+                    await(method, () -> engine.threadLocks().enter(request));
             return run(call, new MethodLocks(tokens(names, entries), entries, false));
         }
-        try (Lease permit = await(method, () -> permits(engine, method.permits()).acquire(request))
+        try (Lease permit = await(
+                        method, () -> permits(engine, method.permits()).acquire(request))
                 .orElseThrow(() -> new LockTakenException(names, Optional.empty()))) {
             List<ThreadLocks.Entry> entries = List.of(engine.threadLocks().track(permit));
-            return run(call, new MethodLocks(Map.of(names.get(0), permit::fencingToken), entries, MethodLocks.isInTransaction()));
+            return run(
+                    call,
+                    new MethodLocks(
+                            Map.of(names.get(0), permit::fencingToken), entries, MethodLocks.isInTransaction()));
         }
     }
 
@@ -87,7 +95,8 @@ final class LockInterceptor implements MethodInterceptor {
         try {
             result = call.proceed();
         } finally {
-            locks.joinTransaction(); // Only now, so that the check follows the callbacks that the method has registered.
+            locks.joinTransaction(); // Only now, so that the check follows the callbacks that the method has
+            // registered.
         }
         locks.throwIfLost();
         return result;
@@ -109,20 +118,28 @@ final class LockInterceptor implements MethodInterceptor {
             return acquisition.call();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(method + ": The thread was interrupted while it waited for the lock.", interrupted);
+            throw new IllegalStateException(
+                    method + ": The thread was interrupted while it waited for the lock.", interrupted);
         }
     }
 
     private static Map<String, LongSupplier> tokens(List<String> names, List<ThreadLocks.Entry> entries) {
         Map<String, LongSupplier> tokens = new TreeMap<>();
         for (ThreadLocks.Entry entry : entries) {
-            entry.lease().resources().forEach(name -> tokens.put(name, () -> entry.lease().fencingToken(name)));
+            entry.lease()
+                    .resources()
+                    .forEach(name -> tokens.put(name, () -> entry.lease().fencingToken(name)));
         }
         tokens.keySet().retainAll(Set.copyOf(names));
         return tokens;
     }
 
     private Permits permits(Redlock engine, int count) {
-        return permits.compute(count, (same, known) -> known != null && known.engine().equals(engine) ? known : new EnginePermits(engine, new Permits(engine, count))).permits();
+        return permits.compute(
+                        count,
+                        (same, known) -> known != null && known.engine().equals(engine)
+                                ? known
+                                : new EnginePermits(engine, new Permits(engine, count)))
+                .permits();
     }
 }

@@ -1,40 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import org.springframework.expression.ExpressionException;
-import java.util.concurrent.Flow;
-import java.util.concurrent.Callable;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.KotlinDetector;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.springboot.WithLock;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.Set;
-import io.camelredlock.springboot.WithLock;
-import java.util.Optional;
-import io.camelredlock.core.Redlock;
-import java.util.stream.Stream;
-import org.springframework.util.ClassUtils;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.concurrent.Future;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
-import org.springframework.scheduling.annotation.Async;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
+import java.util.stream.BaseStream;
+import java.util.stream.Stream;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
-import java.lang.reflect.Proxy;
-import java.util.stream.BaseStream;
-import io.camelredlock.core.LeaseRequest;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.expression.ExpressionException;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
 
 /** A method with {@link WithLock} that a lock can protect, and its options. Thread-safe. */
 final class LockedMethod {
 
     private static final int MOST_PERMITS = 32;
-    private static final List<Class<?>> LATE_RESULTS = List.of(Future.class, CompletionStage.class, Flow.Publisher.class, Callable.class, BaseStream.class);
+    private static final List<Class<?>> LATE_RESULTS =
+            List.of(Future.class, CompletionStage.class, Flow.Publisher.class, Callable.class, BaseStream.class);
 
     /** By name, because the application may lack Spring MVC. */
-    private static final Set<String> LATE_WEB_RESULTS = Set.of("DeferredResult", "WebAsyncTask", "ResponseBodyEmitter", "SseEmitter", "StreamingResponseBody");
+    private static final Set<String> LATE_WEB_RESULTS =
+            Set.of("DeferredResult", "WebAsyncTask", "ResponseBodyEmitter", "SseEmitter", "StreamingResponseBody");
 
     private final Method method;
     private final List<NameTemplate> templates;
@@ -48,7 +50,9 @@ final class LockedMethod {
         this.method = method;
         try {
             checkShape(method, bean);
-            templates = Stream.of(lock.value()).map(name -> new NameTemplate(settings.apply(name), method)).toList();
+            templates = Stream.of(lock.value())
+                    .map(name -> new NameTemplate(settings.apply(name), method))
+                    .toList();
             timeout = duration("timeout", settings.apply(lock.timeout()), 0);
             ttl = duration("ttl", settings.apply(lock.ttl()), 1);
             maxHold = duration("maxHold", settings.apply(lock.maxHold()), 1)
@@ -63,13 +67,18 @@ final class LockedMethod {
     }
 
     private static void checkShape(Method method, Class<?> bean) {
-        require((method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
+        require(
+                (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
                 "Spring cannot intercept a private, static or final method. Remove that modifier, and call the method from another bean.");
-        require(!Modifier.isFinal(bean.getModifiers()) || Proxy.isProxyClass(bean),
+        require(
+                !Modifier.isFinal(bean.getModifiers()) || Proxy.isProxyClass(bean),
                 "Spring cannot intercept the methods of a final class. Remove that modifier.");
-        boolean isAsync = AnnotatedElementUtils.hasAnnotation(method, Async.class) || AnnotatedElementUtils.hasAnnotation(bean, Async.class);
-        boolean endsLater = KotlinDetector.isSuspendingFunction(method) || isLate(ResolvableType.forMethodReturnType(method, bean));
-        require(!endsLater || (isAsync && Future.class.isAssignableFrom(method.getReturnType())),
+        boolean isAsync = AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(bean, Async.class);
+        boolean endsLater =
+                KotlinDetector.isSuspendingFunction(method) || isLate(ResolvableType.forMethodReturnType(method, bean));
+        require(
+                !endsLater || (isAsync && Future.class.isAssignableFrom(method.getReturnType())),
                 "Its work goes on after it has returned, when the lock has ended. Return the finished result, add @Async to a"
                         + " method that returns a future, or call Redlock.acquireAsync and release the lease when the work ends.");
     }
@@ -120,7 +129,10 @@ final class LockedMethod {
     private LeaseRequest request(Redlock engine, Stream<String> names) {
         try {
             LeaseRequest usual = engine.request(names.toArray(String[]::new));
-            LeaseRequest request = usual.autoExtend(true).maxHold(maxHold).timeout(timeout.orElse(usual.timeout())).ttl(ttl.orElse(usual.ttl()));
+            LeaseRequest request = usual.autoExtend(true)
+                    .maxHold(maxHold)
+                    .timeout(timeout.orElse(usual.timeout()))
+                    .ttl(ttl.orElse(usual.ttl()));
             engine.check(request);
             return request;
         } catch (IllegalArgumentException wrong) {

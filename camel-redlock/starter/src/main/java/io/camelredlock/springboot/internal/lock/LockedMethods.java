@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import org.springframework.core.env.Environment;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import java.lang.reflect.Method;
-import org.springframework.aop.config.AopConfigUtils;
-import java.util.Objects;
-import io.camelredlock.springboot.internal.engine.CurrentEngine;
-import org.springframework.aop.support.AopUtils;
-import io.camelredlock.springboot.WithLock;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.springboot.WithLock;
+import io.camelredlock.springboot.internal.engine.CurrentEngine;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
-import org.springframework.util.ClassUtils;
-import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.PriorityOrdered;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
-import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /** Finds the methods with {@link WithLock}, and fails the start if one of them would run without its lock. Thread-safe. */
 final class LockedMethods implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
@@ -40,7 +40,9 @@ final class LockedMethods implements BeanPostProcessor, PriorityOrdered, SmartIn
     @Nullable
     LockedMethod find(Method called, Class<?> bean) {
         Map<Method, LockedMethod> methods = of(bean);
-        return methods.isEmpty() ? null : methods.getOrDefault(AopUtils.getMostSpecificMethod(called, bean), methods.get(called));
+        return methods.isEmpty()
+                ? null
+                : methods.getOrDefault(AopUtils.getMostSpecificMethod(called, bean), methods.get(called));
     }
 
     Map<Method, LockedMethod> of(Class<?> bean) {
@@ -53,30 +55,34 @@ final class LockedMethods implements BeanPostProcessor, PriorityOrdered, SmartIn
             return lock == null || method.isBridge() ? null : new LockedMethod(method, bean, lock, this::resolve);
         };
         try {
-            return AnnotationUtils.isCandidateClass(bean, WithLock.class) ? MethodIntrospector.selectMethods(bean, lookup) : Map.of();
+            return AnnotationUtils.isCandidateClass(bean, WithLock.class)
+                    ? MethodIntrospector.selectMethods(bean, lookup)
+                    : Map.of();
         } catch (IllegalStateException unreadable) {
-if (!(unreadable.getCause() instanceof LinkageError)) {
-throw unreadable;
-}
+            if (!(unreadable.getCause() instanceof LinkageError)) {
+                throw unreadable;
+            }
             return Map.of(); // A lazy bean may mention a missing class. Spring could not create it either.
         }
     }
 
     private String resolve(String text) {
-        return environment.resolveRequiredPlaceholders(Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), text));
+        return environment.resolveRequiredPlaceholders(
+                Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), text));
     }
 
     /** Callers must not keep the result, because a restart replaces the engine. */
     Redlock engine(LockedMethod neededBy) {
-        return engine.find().orElseThrow(() -> new IllegalStateException(neededBy
-                + " needs one Redlock engine. " + CurrentEngine.ADVICE));
+        return engine.find()
+                .orElseThrow(() ->
+                        new IllegalStateException(neededBy + " needs one Redlock engine. " + CurrentEngine.ADVICE));
     }
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (!of(bean.getClass()).isEmpty()) {
-created.put(name, bean.getClass());
-}
+            created.put(name, bean.getClass());
+        }
         return bean;
     }
 
@@ -87,14 +93,16 @@ created.put(name, bean.getClass());
         for (String name : beans.getBeanDefinitionNames()) {
             Object bean = beans.getSingleton(name);
             Class<?> type = bean == null ? lazyType(name) : created.get(name);
-            for (LockedMethod method : of(Objects.requireNonNullElse(type, Object.class)).values()) {
+            for (LockedMethod method :
+                    of(Objects.requireNonNullElse(type, Object.class)).values()) {
                 if (!hasProxies || (bean != null && !AopUtils.isAopProxy(bean))) {
-                    throw new IllegalStateException(method + " takes no lock, because Spring makes no proxy for the bean '" + name
-                            + "'. Remove spring.aop.auto=false, and inject the bean into a BeanPostProcessor only with @Lazy.");
+                    throw new IllegalStateException(
+                            method + " takes no lock, because Spring makes no proxy for the bean '" + name
+                                    + "'. Remove spring.aop.auto=false, and inject the bean into a BeanPostProcessor only with @Lazy.");
                 }
                 if (!CurrentEngine.isMock(engine(method))) {
-method.checkOptions(engine(method));
-}
+                    method.checkOptions(engine(method));
+                }
             }
         }
     }

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import java.util.TreeMap;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionSynchronization;
-import java.util.function.LongSupplier;
 import io.camelredlock.core.AbortSignal;
-import org.jspecify.annotations.Nullable;
 import io.camelredlock.core.ThreadLocks;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The locks of one call of an annotated method.
@@ -31,8 +31,9 @@ public record MethodLocks(Map<String, LongSupplier> tokens, List<ThreadLocks.Ent
     public static MethodLocks current() {
         MethodLocks locks = CURRENT.get();
         if (locks == null) {
-            throw new IllegalStateException("This thread has no lock of @WithLock. Call the method from another bean, because a call"
-                    + " from the same class takes no lock. In a unit test, use CurrentLock.runAs.");
+            throw new IllegalStateException(
+                    "This thread has no lock of @WithLock. Call the method from another bean, because a call"
+                            + " from the same class takes no lock. In a unit test, use CurrentLock.runAs.");
         }
         return locks;
     }
@@ -49,14 +50,16 @@ public record MethodLocks(Map<String, LongSupplier> tokens, List<ThreadLocks.Ent
     }
 
     static boolean isInTransaction() {
-        return TransactionSynchronizationManager.isSynchronizationActive() && TransactionSynchronizationManager.isActualTransactionActive();
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive();
     }
 
     /** Keeps the locks until the present transaction ends, and rolls it back if one of them is lost. */
     void joinTransaction() {
         if (isInTransaction() && !endsBeforeCommit) {
             TransactionSynchronizationManager.registerSynchronization(new LossCheck(this));
-            entries.forEach(entry -> TransactionSynchronizationManager.registerSynchronization(new Keeper(entry.keep())));
+            entries.forEach(
+                    entry -> TransactionSynchronizationManager.registerSynchronization(new Keeper(entry.keep())));
         }
     }
 

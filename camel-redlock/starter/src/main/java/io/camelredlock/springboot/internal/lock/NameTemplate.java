@@ -1,29 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import org.springframework.expression.ExpressionException;
-import org.springframework.expression.Expression;
-import org.jspecify.annotations.Nullable;
-import org.springframework.expression.common.CompositeStringExpression;
-import org.springframework.expression.spel.ExpressionState;
-import org.springframework.expression.spel.ast.OpPlus;
 import java.lang.reflect.Method;
-import org.springframework.context.expression.MethodBasedEvaluationContext;
-import java.util.stream.IntStream;
-import org.springframework.expression.spel.ast.VariableReference;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import org.springframework.expression.EvaluationContext;
-import java.util.Optional;
-import org.springframework.expression.ParserContext;
-import java.util.stream.Stream;
-import java.util.Arrays;
 import java.util.List;
-import org.springframework.core.ParameterNameDiscoverer;
-import org.springframework.expression.spel.standard.SpelExpression;
-import org.springframework.expression.spel.SpelNode;
-import org.springframework.expression.spel.standard.SpelExpressionParser;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.expression.MethodBasedEvaluationContext;
 import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.ParameterNameDiscoverer;
+import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.Expression;
+import org.springframework.expression.ExpressionException;
+import org.springframework.expression.ParserContext;
+import org.springframework.expression.common.CompositeStringExpression;
+import org.springframework.expression.spel.ExpressionState;
+import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.OpPlus;
+import org.springframework.expression.spel.ast.VariableReference;
+import org.springframework.expression.spel.standard.SpelExpression;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 /** One name of {@code @WithLock}. It is parsed once, so the value of an argument is never evaluated. Thread-safe. */
 final class NameTemplate {
@@ -38,7 +38,8 @@ final class NameTemplate {
             throw new IllegalArgumentException("'" + template + "' is no name. Write a template such as order-#{#id}.");
         }
         Expression whole = new SpelExpressionParser().parseExpression(template, ParserContext.TEMPLATE_EXPRESSION);
-        this.parts = whole instanceof CompositeStringExpression several ? List.of(several.getExpressions()) : List.of(whole);
+        this.parts =
+                whole instanceof CompositeStringExpression several ? List.of(several.getExpressions()) : List.of(whole);
         this.method = method;
         for (Expression part : parts) {
             if (part instanceof SpelExpression spel) {
@@ -49,8 +50,9 @@ final class NameTemplate {
 
     private void checkVariables(SpelNode node) {
         if (node instanceof VariableReference && !isVariable(node.toStringAST().substring(1))) {
-            throw new IllegalArgumentException(node.toStringAST()
-                    + " is no parameter of the method. Check its name and compile with -parameters, or write #p0 for the first one.");
+            throw new IllegalArgumentException(
+                    node.toStringAST()
+                            + " is no parameter of the method. Check its name and compile with -parameters, or write #p0 for the first one.");
         }
         children(node).forEach(this::checkVariables);
     }
@@ -59,7 +61,8 @@ final class NameTemplate {
         String[] declared = PARAMETERS.getParameterNames(method);
         return name.equals("this")
                 || (declared != null && Arrays.asList(declared).contains(name))
-                || IntStream.range(0, method.getParameterCount()).anyMatch(i -> name.equals("p" + i) || name.equals("a" + i));
+                || IntStream.range(0, method.getParameterCount())
+                        .anyMatch(i -> name.equals("p" + i) || name.equals("a" + i));
     }
 
     List<String> names(Object[] arguments) {
@@ -67,7 +70,9 @@ final class NameTemplate {
         List<String> names = List.of("");
         for (Expression part : parts) {
             List<String> texts = texts(part, context);
-            names = names.stream().flatMap(start -> texts.stream().map(start::concat)).toList();
+            names = names.stream()
+                    .flatMap(start -> texts.stream().map(start::concat))
+                    .toList();
         }
         return names;
     }
@@ -108,8 +113,9 @@ final class NameTemplate {
         }
         String text = value.toString();
         if (text.startsWith(value.getClass().getName() + "@")) {
-            throw new IllegalArgumentException(source + " is a " + value.getClass().getTypeName()
-                    + ", which has only Object.toString(), so its lock would exclude nobody. Use a property such as its id.");
+            throw new IllegalArgumentException(
+                    source + " is a " + value.getClass().getTypeName()
+                            + ", which has only Object.toString(), so its lock would exclude nobody. Use a property such as its id.");
         }
         return text;
     }

@@ -1,28 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import org.springframework.context.annotation.Role;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.transaction.config.TransactionManagementConfigUtils;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.springframework.aop.support.StaticMethodMatcherPointcut;
-import org.springframework.context.annotation.Bean;
-import org.springframework.core.Ordered;
 import java.lang.reflect.Method;
-import org.springframework.aop.Pointcut;
-import org.springframework.core.env.Environment;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.aop.Advisor;
-import org.springframework.aop.PointcutAdvisor;
 import java.util.function.IntSupplier;
-import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.transaction.config.TransactionManagementConfigUtils;
 
 /**
  * Has no condition: without an engine, an annotated method must fail the start, not run without its lock. It comes after Spring's
  * transactions, because advisors of equal order run in the order of their definitions.
  */
-@AutoConfiguration(afterName = {"org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration", "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"})
+@AutoConfiguration(
+        afterName = {
+            "org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration",
+            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
+        })
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 final class WithLockAutoConfiguration {
 
@@ -41,7 +45,10 @@ final class WithLockAutoConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static Advisor redlockAroundTransaction(LockedMethods methods, ConfigurableListableBeanFactory beans) {
-        return new LockAdvisor(methods, new LockInterceptor(methods), () -> Math.max(orderOfTransactions(beans), Ordered.HIGHEST_PRECEDENCE + 1) - 1);
+        return new LockAdvisor(
+                methods,
+                new LockInterceptor(methods),
+                () -> Math.max(orderOfTransactions(beans), Ordered.HIGHEST_PRECEDENCE + 1) - 1);
     }
 
     @Bean
@@ -51,7 +58,10 @@ final class WithLockAutoConfiguration {
     }
 
     private static int orderOfTransactions(ConfigurableListableBeanFactory beans) {
-        return beans.getSingleton(TransactionManagementConfigUtils.TRANSACTION_ADVISOR_BEAN_NAME) instanceof Ordered advisor ? advisor.getOrder() : Ordered.LOWEST_PRECEDENCE;
+        return beans.getSingleton(TransactionManagementConfigUtils.TRANSACTION_ADVISOR_BEAN_NAME)
+                        instanceof Ordered advisor
+                ? advisor.getOrder()
+                : Ordered.LOWEST_PRECEDENCE;
     }
 
     private static final class LockAdvisor extends StaticMethodMatcherPointcut implements PointcutAdvisor, Ordered {

@@ -1,106 +1,130 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Collections;
-import reactor.core.publisher.Mono;
-import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
-import org.junit.jupiter.api.Test;
-import io.camelredlock.springboot.WithLock;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
+
 import io.camelredlock.springboot.CurrentLock;
-import java.util.stream.Stream;
+import io.camelredlock.springboot.WithLock;
 import java.util.ArrayList;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.junit.jupiter.params.provider.Arguments;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.support.GenericApplicationContext;
+import reactor.core.publisher.Mono;
 
 @SuppressWarnings("UnusedMethod") // The start finds them by their annotation.
 final class DeclaredLocksTest {
 
-    private final ApplicationContextRunner withoutProxies = new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class));
-    private final ApplicationContextRunner application = withoutProxies.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class));
+    private final ApplicationContextRunner withoutProxies =
+            new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class));
+    private final ApplicationContextRunner application =
+            withoutProxies.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class));
 
     static class Right {
-@WithLock("order-#{#id}")
-void change(Object id) {}
-}
+        @WithLock("order-#{#id}")
+        void change(Object id) {}
+    }
 
     static class PrivateMethod {
-@WithLock("order")
-private void change() {}
-}
+        @WithLock("order")
+        private void change() {}
+    }
 
     static class FinalMethod {
-@WithLock("order")
-final void change() {}
-}
+        @WithLock("order")
+        final void change() {}
+    }
 
     static final class FinalClass {
-@WithLock("order")
-void change() {}
-}
+        @WithLock("order")
+        void change() {}
+    }
 
     static class Reactive {
-@WithLock("order")
-Mono<String> change() {return Mono.empty();}
-}
+        @WithLock("order")
+        Mono<String> change() {
+            return Mono.empty();
+        }
+    }
 
     static class Deferred {
-@WithLock("order")
-CompletableFuture<String> change() {return new CompletableFuture<>();}
-}
+        @WithLock("order")
+        CompletableFuture<String> change() {
+            return new CompletableFuture<>();
+        }
+    }
 
     static class Misspelt {
-@WithLock("order-#{#di}")
-void change(String id) {}
-}
+        @WithLock("order-#{#di}")
+        void change(String id) {}
+    }
 
     static class NoBraces {
-@WithLock("#id")
-void change(String id) {}
-}
+        @WithLock("#id")
+        void change(String id) {}
+    }
 
     static class UnknownSetting {
-@WithLock("${shop.kind}")
-void change() {}
-}
+        @WithLock("${shop.kind}")
+        void change() {}
+    }
 
     static class BadTimeout {
-@WithLock(value = "order", timeout = "soon")
-void change() {}
-}
+        @WithLock(value = "order", timeout = "soon")
+        void change() {}
+    }
 
     static class NoPermits {
-@WithLock(value = "order", permits = 0)
-void change() {}
-}
-
+        @WithLock(value = "order", permits = 0)
+        void change() {}
+    }
 
     static Stream<Arguments> refused() {
-        return Stream.of(Arguments.of(Right.class, "camel.cluster.redlock.nodes"),Arguments.of(PrivateMethod.class, "Remove that modifier"),Arguments.of(FinalMethod.class, "Remove that modifier"),Arguments.of(FinalClass.class, "final class"),Arguments.of(Reactive.class, "acquireAsync"),Arguments.of(Deferred.class, "add @Async"),Arguments.of(Misspelt.class, "#di is no parameter"),Arguments.of(NoBraces.class, "Write a template"),Arguments.of(UnknownSetting.class, "shop.kind"),Arguments.of(BadTimeout.class, "timeout is 'soon'"),Arguments.of(NoPermits.class, "between 1 and 32"));
+        return Stream.of(
+                Arguments.of(Right.class, "camel.cluster.redlock.nodes"),
+                Arguments.of(PrivateMethod.class, "Remove that modifier"),
+                Arguments.of(FinalMethod.class, "Remove that modifier"),
+                Arguments.of(FinalClass.class, "final class"),
+                Arguments.of(Reactive.class, "acquireAsync"),
+                Arguments.of(Deferred.class, "add @Async"),
+                Arguments.of(Misspelt.class, "#di is no parameter"),
+                Arguments.of(NoBraces.class, "Write a template"),
+                Arguments.of(UnknownSetting.class, "shop.kind"),
+                Arguments.of(BadTimeout.class, "timeout is 'soon'"),
+                Arguments.of(NoPermits.class, "between 1 and 32"));
     }
 
     @ParameterizedTest
     @MethodSource("refused")
     void theStartFailsWithAdviceEvenIfTheBeanIsLazy(Class<?> bean, String advice) {
         for (boolean lazy : List.of(false, true)) {
-            application.withInitializer(context -> ((GenericApplicationContext) context).registerBean(bean, definition -> definition.setLazyInit(lazy)))
-                    .run(context -> assertThat(context).getFailure().hasStackTraceContaining(bean.getSimpleName() + ".change").hasStackTraceContaining(advice));
+            application
+                    .withInitializer(context -> ((GenericApplicationContext) context)
+                            .registerBean(bean, definition -> definition.setLazyInit(lazy)))
+                    .run(context -> assertThat(context)
+                            .getFailure()
+                            .hasStackTraceContaining(bean.getSimpleName() + ".change")
+                            .hasStackTraceContaining(advice));
         }
     }
 
     @Test
     void onlyAnAnnotatedBeanNeedsProxiesAndAnEngine() {
         withoutProxies.run(context -> assertThat(context).hasNotFailed());
-        withoutProxies.withBean(Right.class).run(context -> assertThat(context).getFailure().hasMessageContaining("no proxy"));
+        withoutProxies
+                .withBean(Right.class)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("no proxy"));
     }
 
     @Test
@@ -120,13 +144,20 @@ void change() {}
     @Test
     void aUnitTestSuppliesALock() {
         List<Object> seen = new ArrayList<>();
-        CurrentLock.runAs("order-7", 42, () -> Collections.addAll(seen, CurrentLock.get().fencingToken(), CurrentLock.get().isLost()));
+        CurrentLock.runAs(
+                "order-7",
+                42,
+                () -> Collections.addAll(
+                        seen,
+                        CurrentLock.get().fencingToken(),
+                        CurrentLock.get().isLost()));
 
         assertThat(seen).containsExactly(42L, false);
         assertThatThrownBy(CurrentLock::get).hasMessageContainingAll("same class", "runAs");
     }
 
     private static List<String> names(String template, @Nullable Object id) throws Exception {
-        return new NameTemplate(template, Right.class.getDeclaredMethod("change", Object.class)).names(new Object[] {id});
+        return new NameTemplate(template, Right.class.getDeclaredMethod("change", Object.class))
+                .names(new Object[] {id});
     }
 }
