@@ -39,12 +39,23 @@ record Cell(Event event, Inlet inlet, Feature feature, boolean isSlow) {
         return !inlet.advice.isEmpty();
     }
 
-    /** Whether the source is given the item. camel-master discards a seda: queue with the leadership. */
+    /** camel-master discards a seda: queue with the leadership, so all of it is in flight. */
+    boolean losesQueue() {
+        return isLed() && inlet == Inlet.SEDA;
+    }
+
+    /** Whether the source is given the item. */
     boolean gets(int item) {
         if (item < Referee.FIRST_LATE) {
-            return !isSlow || item <= 3;
+            return !isSlow || item <= 3; // those behind a slow step use up their timeout while Redis is well
         }
-        return item == Referee.BAD ? inlet.getsBadInput() : !(isLed() && inlet == Inlet.SEDA);
+        return item == Referee.BAD ? inlet.getsBadInput() : !losesQueue();
+    }
+
+    /** How many members may get each item even without an outage. A lock does not divide a folder or a table. */
+    int readers() {
+        boolean isShared = isLed() ? inlet.kind.equals("seda") : feature != Feature.REPOSITORY && inlet.kind.matches("file|sql");
+        return isShared ? 2 : 1;
     }
 
     String name() {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.outages;
 
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentSkipListMap;
+import io.camelredlock.core.LeaseLostException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.Internals;
@@ -31,6 +34,9 @@ final class Referee {
     /** The items from {@link #FIRST_LATE} up to this one arrive during the outage. This one is bad input. */
     static final int BAD = 30;
 
+    /** A cell has two locks, two permits, or one thread on each of two members. */
+    private static final int IN_FLIGHT = 2;
+
     private static final String OUTLIVED = "outlivedItsLease";
 
     static final class BadInput extends Exception {
@@ -39,11 +45,14 @@ final class Referee {
 
     private final Cell cell;
     private final CompletableFuture<?> leasesEnded;
-    private final Set<Integer> done = new ConcurrentSkipListSet<>();
+    private final Map<Integer, Integer> runs = new ConcurrentSkipListMap<>();
+    private final Set<Integer> leased = new ConcurrentSkipListSet<>();
+    private final Set<Long> terms = new ConcurrentSkipListSet<>();
     private final Set<Integer> aside = new ConcurrentSkipListSet<>();
     private final Set<Integer> withoutLease = new ConcurrentSkipListSet<>();
     private final Map<Integer, String> failures = new ConcurrentHashMap<>();
     private final AtomicBoolean working = new AtomicBoolean();
+    private final CompletableFuture<?> backlogBegins = new CompletableFuture<>();
     private volatile boolean hit;
 
     Referee(Cell cell, CompletableFuture<?> leasesEnded) {
@@ -55,6 +64,7 @@ final class Referee {
     void firstStep(Exchange exchange) throws Exception {
         int item = Sources.itemOf(exchange);
         BooleanSupplier holds = leaseOf(exchange);
+        leased.add(item);
         if (item == BAD) {
             throw new BadInput();
         }
@@ -75,16 +85,27 @@ final class Referee {
         if (exchange.getProperty(OUTLIVED, boolean.class)) {
             withoutLease.add(Sources.itemOf(exchange));
         }
-        done.add(Sources.itemOf(exchange));
+        runs.merge(Sources.itemOf(exchange), 1, Integer::sum);
+    }
+
+    /** On a busy machine, a cell that began earlier would have finished its backlog before the event. */
+    void beginBacklog() {
+        backlogBegins.complete(null);
     }
 
     /** Notes why the exchange fails, to explain a missing item. */
     void follow(Exchange exchange) {
         int item = Sources.itemOf(exchange);
+        if (item > 0) {
+            CompletableFuture.anyOf(backlogBegins, leasesEnded).join();
+        }
         exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
             @Override
             public void onDone(Exchange ended) {
                 Object cause = ended.isFailed() ? ended.getException() : ended.getProperty(Exchange.EXCEPTION_CAUGHT);
+                if (cause instanceof LeaseLostException) {
+                    leased.add(item); // the lease may end before the first step
+                }
                 if (cause != null) {
                     failures.put(item, (leasesEnded.isDone() ? "after" : "before") + " the leases ended: " + cause);
                 }
@@ -104,11 +125,12 @@ final class Referee {
                 .peek(cell.name())
                 .orElseThrow();
         OptionalLong term = election.fencingToken();
+        term.ifPresent(terms::add);
         return () -> term.isPresent() && term.equals(election.fencingToken());
     }
 
     boolean isReady() {
-        return done.contains(0);
+        return runs.containsKey(0);
     }
 
     boolean isWorking() {
@@ -123,10 +145,33 @@ final class Referee {
         return missing().isEmpty() && aside.contains(BAD) == cell.inlet().getsBadInput();
     }
 
-    /** Even a route of which the start has warned must not lose what arrives during the outage. */
+    /**
+     * A route of which the start has warned may lose only the items in flight: those that had a lease, or that a leader's
+     * consumer had just taken. The leadership policy refuses the latter before any step sees them.
+     */
     private List<Integer> missing() {
-        return IntStream.range(cell.isWarned() ? FIRST_LATE : 0, BAD)
-                .filter(item -> cell.gets(item) && !done.contains(item))
+        List<Integer> missing = new ArrayList<>(unprocessed());
+        missing.removeAll(missing.stream()
+                .filter(item -> cell.isWarned() && item < FIRST_LATE && (cell.isLed() || leased.contains(item)))
+                .limit(cell.losesQueue() ? FIRST_LATE : IN_FLIGHT)
+                .toList());
+        return missing;
+    }
+
+    /** With auto-commit, all records of Kafka's last poll are in flight. A busy machine may end a further term. */
+    private void judgeRepeats() {
+        int faults = Math.max(1, terms.size() - 1);
+        boolean repeatsPoll = cell.isLed() && (cell.inlet() == Inlet.KAFKA || cell.inlet() == Inlet.KAFKA_BREAKING);
+        assertThat(runs.entrySet())
+                .filteredOn(item -> item.getValue() > cell.readers())
+                .as("%s: items that ran again, with their runs", cell.name())
+                .allMatch(item -> item.getValue() <= cell.readers() * (1 + faults))
+                .hasSizeLessThanOrEqualTo(faults * (repeatsPoll ? FIRST_LATE : IN_FLIGHT));
+    }
+
+    private List<Integer> unprocessed() {
+        return IntStream.range(0, BAD)
+                .filter(item -> cell.gets(item) && !runs.containsKey(item))
                 .boxed()
                 .toList();
     }
@@ -136,6 +181,7 @@ final class Referee {
                 .map(item -> item + " " + failures.getOrDefault(item, "never failed"))
                 .as("%s: good items that were never processed", cell.name())
                 .isEmpty();
+        judgeRepeats();
         if (cell.isWarned()) {
             assertThat(warnings).as(cell.name()).isNotEmpty().allMatch(line -> line.contains(cell.inlet().advice));
         } else {

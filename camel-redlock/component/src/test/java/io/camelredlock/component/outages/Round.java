@@ -40,22 +40,21 @@ final class Round {
                 TestMember b = member(scene, "b")) {
             members.addAll(List.of(a, b));
             start();
-            put(0, 1, cell -> true);
+            put(0, 1);
             awaitAll("cells that do not start", Referee::isReady);
             Lease witness = a.service
                     .redlock()
                     .acquire(a.service.redlock().request("witness").autoExtend(true))
                     .orElseThrow();
-            // The items behind a slow step use up their timeout while Redis is well, so they come last, and are few.
-            put(1, Referee.FIRST_LATE, cell -> !cell.isSlow());
-            put(1, Referee.FIRST_LATE, Cell::isSlow);
+            put(1, Referee.FIRST_LATE);
+            referees.values().forEach(Referee::beginBacklog);
             awaitAll("cells that do not begin their backlog", Referee::isWorking);
             assertThat(witness.isValid()).as("leases last until the event").isTrue();
             scene.play(() -> {
                 await().atMost(PATIENCE).until(() -> !witness.isValid());
                 awaitAll("slow steps that keep their lease", Referee::hasMetEvent);
                 leasesEnded.complete(null);
-                put(Referee.FIRST_LATE, Referee.BAD + 1, cell -> true);
+                put(Referee.FIRST_LATE, Referee.BAD + 1);
                 return null;
             });
             awaitEnd();
@@ -89,10 +88,10 @@ final class Round {
         }
     }
 
-    private void put(int from, int to, Predicate<Cell> wanted) throws Exception {
+    private void put(int from, int to) throws Exception {
         for (int item = from; item < to; item++) {
             for (Cell cell : referees.keySet()) {
-                if (wanted.test(cell) && cell.gets(item)) {
+                if (cell.gets(item)) {
                     sources.put(cell.inlet(), cell.name(), item, cell.isLed() ? members : members.subList(0, 1));
                 }
             }
