@@ -54,7 +54,8 @@ record Cell(Event event, Inlet inlet, Feature feature, boolean isSlow) {
 
     /** How many members may get each item even without an outage. A lock does not divide a folder or a table. */
     int readers() {
-        boolean isShared = isLed() ? inlet.kind.equals("seda") : feature != Feature.REPOSITORY && inlet.kind.matches("file|sql");
+        boolean isShared =
+                isLed() ? inlet.kind.equals("seda") : feature != Feature.REPOSITORY && inlet.kind.matches("file|sql");
         return isShared ? 2 : 1;
     }
 

@@ -119,6 +119,17 @@ class OutageLogIT {
     }
 
     @Test
+    void theStartNamesMqttAlthoughItIsNotHeldBack() throws Exception {
+        String broker = "?brokerUrl=tcp://127.0.0.1:" + FreePorts.next();
+        examine(r -> {
+            r.from("paho:a" + broker).routeId("mqtt").to("redlock:a");
+            r.from("paho:b" + broker).log("no feature");
+        });
+
+        assertWarnings(Map.of("mqtt", "Forward it to a queue"));
+    }
+
+    @Test
     void theStartNamesHandlersThatCatchTooMuch() throws Exception {
         examine(r -> {
             r.from("jms:a" + QUEUE)

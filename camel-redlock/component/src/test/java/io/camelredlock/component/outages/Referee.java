@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.outages;
 
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentSkipListMap;
-import io.camelredlock.core.LeaseLostException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.Internals;
@@ -11,12 +8,15 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.internal.cluster.NamespaceElection;
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
