@@ -25,8 +25,6 @@ spec:
           env:
             - name: CAMEL_CLUSTER_REDLOCK_NODES
               value: redis-0.redis:6379,redis-1.redis:6379,redis-2.redis:6379
-            - name: CAMEL_CLUSTER_REDLOCK_TTL
-              value: 4s
           ports:
             - containerPort: 8080
           livenessProbe:

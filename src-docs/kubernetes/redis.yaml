@@ -38,7 +38,10 @@ spec:
       containers:
         - name: redis
           image: redis:7.2
-          args: ["--save", "", "--appendonly", "no", "--maxmemory-policy", "noeviction"]
+          args: ["--save", "", "--appendonly", "yes", "--dir", "/data", "--maxmemory-policy", "noeviction"]
+          volumeMounts:
+            - name: data
+              mountPath: /data
           ports:
             - containerPort: 6379
           readinessProbe:
@@ -46,6 +49,15 @@ spec:
             initialDelaySeconds: 90
             exec:
               command: ["redis-cli", "ping"]
+  # Keeps the marks of finished ticks, messages and files when a pod restarts.
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        resources:
+          requests:
+            storage: 1Gi
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

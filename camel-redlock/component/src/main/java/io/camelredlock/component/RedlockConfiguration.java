@@ -112,7 +112,7 @@ public class RedlockConfiguration {
 
     @UriParam(
             description =
-                    "The longest ttl of a lease. Defaults to ttl. If you set it, give all members the same value; if not, members with a ttl of 5 to 20 s can mix.",
+                    "The longest ttl of a lease, and the length of a takeover wait. Give all members the same value. If unset, ttl is the limit, but any ttl of 5 to 20 s waits 20 s, so that members can mix these.",
             label = "advanced",
             javaType = "java.time.Duration")
     private @Nullable Long maxTtl;

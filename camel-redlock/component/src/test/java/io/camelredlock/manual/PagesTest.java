@@ -3,13 +3,16 @@ package io.camelredlock.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.TakeoverCause;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,6 +85,27 @@ final class PagesTest {
     @Test
     void usersCanFinishTheirPages() {
         assertThat(ManualPage.forUsers().mapToLong(ManualPage::words).sum()).isBetween(1L, 21_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"address", "sentinel"})
+    void theTableHasTheTestedSettings(String name) {
+        Path tested = Repository.ROOT.resolve("camel-redlock/starter/src/test/resources/failover/" + name + ".properties");
+        List<String> settings = Repository.read(tested)
+                .lines()
+                .map(line -> "`" + line.replace("camel.cluster.redlock.", "").replace(" ", "") + "`")
+                .filter(setting -> !setting.startsWith("`nodes="))
+                .toList();
+
+        assertThat(ManualPage.of("src-docs/redis/settings.md").text().lines())
+                .anySatisfy(row -> assertThat(row).contains(settings));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void usersFindEveryCauseOfAWait(TakeoverCause cause) {
+        assertThat(ManualPage.of("src-docs/redis/waits.md").text())
+                .contains("`" + cause.name().toLowerCase(Locale.ROOT) + "`");
     }
 
     @Test

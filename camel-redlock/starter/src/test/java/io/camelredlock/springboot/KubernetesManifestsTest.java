@@ -61,6 +61,18 @@ final class KubernetesManifestsTest {
     }
 
     @Test
+    void marksOutliveTheirPod() {
+        Object container = at(redis, "StatefulSet/spec/template/spec/containers/0");
+        List<Object> arguments = List.copyOf((List<?>) at(container, "args"));
+
+        assertThat(arguments)
+                .containsSequence("--appendonly", "yes")
+                .containsSequence("--dir", at(container, "volumeMounts/0/mountPath"));
+        assertThat(at(container, "volumeMounts/0/name"))
+                .isEqualTo(at(redis, "StatefulSet/spec/volumeClaimTemplates/0/metadata/name"));
+    }
+
+    @Test
     void disruptionBudgetsMeetTheirPods() {
         assertThat(at(redis, "PodDisruptionBudget/spec/selector/matchLabels"))
                 .isEqualTo(at(redis, "StatefulSet/spec/template/metadata/labels"));

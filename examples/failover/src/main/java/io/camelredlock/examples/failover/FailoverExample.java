@@ -20,7 +20,7 @@ import org.awaitility.core.TerminalFailureException;
 
 /**
  * Runs one route in three JVMs, plays the {@link Story}, and draws the run in {@code target/failover.html}. The exit status is 0
- * if the route never had two owners and each new owner came in time.
+ * if the route never had two owners and found a new one after each fault.
  */
 public final class FailoverExample {
 

@@ -30,7 +30,7 @@ public final class KnownDifferences {
                         "`removeProperties` keeps a few of Camel's own, such as `CamelToEndpoint`.",
                         KnownDifferences::keepsRoutingMarks)
                 .allow(
-                        "The parts of a split have the property `CamelAggregationStrategy`.",
+                        "The sub-exchanges of a split have the property `CamelAggregationStrategy`.",
                         KnownDifferences::watchesAggregation)
                 .allow(
                         "A retry skips work that was committed although the caller failed.",
