@@ -90,7 +90,8 @@ final class PagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"address", "sentinel"})
     void theTableHasTheTestedSettings(String name) {
-        Path tested = Repository.ROOT.resolve("camel-redlock/starter/src/test/resources/failover/" + name + ".properties");
+        Path tested =
+                Repository.ROOT.resolve("camel-redlock/starter/src/test/resources/failover/" + name + ".properties");
         List<String> settings = Repository.read(tested)
                 .lines()
                 .map(line -> "`" + line.replace("camel.cluster.redlock.", "").replace(" ", "") + "`")
