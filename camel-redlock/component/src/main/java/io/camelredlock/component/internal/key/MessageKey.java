@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.key;
 
 import io.camelredlock.component.internal.steps.WorkEndSteps;
+import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.component.internal.work.Transactions;
 import io.camelredlock.component.internal.work.WorkEnd;
 import io.camelredlock.core.recipes.Once;
@@ -99,7 +100,7 @@ final class MessageKey extends TakenKey {
     boolean isCompletionOf(Exchange exchange) {
         UnitOfWork holder = unit;
         if (holder != null) {
-            return holder.equals(exchange.getUnitOfWork());
+            return ParallelParts.isSameUnit(holder, exchange.getUnitOfWork());
         }
         return isCompletedBy(exchange) || (completedBy == null && super.isCompletionOf(exchange));
     }

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.DefaultTextWarning;
 import io.camelredlock.component.internal.steps.WorkEndSteps;
 import io.camelredlock.component.internal.work.KeptLocks;
+import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Ticker;
@@ -210,6 +211,7 @@ public final class RepositoryKeys {
         taken.add(own, owner);
         lease.addListener((lost, loss) -> taken.lost(own, ticker.nanos()));
         if (owner != null) {
+            ParallelParts.beforeLease(owner);
             owner.getExchangeExtension().addOnCompletion(own);
             own.guardedBy(locks.guard(owner, lease));
         }

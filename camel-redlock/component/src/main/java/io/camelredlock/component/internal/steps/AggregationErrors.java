@@ -50,11 +50,7 @@ final class AggregationErrors extends ServiceSupport implements AggregationStrat
             CamelContextAware.trySetCamelContext(enrich.getAggregationStrategy(), context);
             enrich.setAggregationStrategy(new AggregationErrors(enrich.getAggregationStrategy()));
         }
-        boolean hasParts = plain instanceof MulticastProcessor
-                || plain instanceof RecipientList
-                || (plain instanceof Pipeline steps
-                        && steps.hasNext()
-                        && steps.next().stream().anyMatch(RecipientList.class::isInstance));
+        boolean hasParts = plain instanceof MulticastProcessor || SharedUnitOfWork.recipientListIn(plain).isPresent();
         return hasParts ? new PartsStep(step) : step;
     }
 

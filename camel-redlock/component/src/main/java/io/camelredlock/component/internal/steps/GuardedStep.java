@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.routes.LockTransfer;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.MessageTransaction;
+import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.component.internal.work.WorkEnd;
 import java.util.Collections;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * check               before the step                          after the step
  * MessageTransaction  learns of a transacted JMS message
+ * ParallelParts       notes that a part is in a step           notes that it has left the step
  * WorkEnd                                                      settles the work that a send has handed on
  * LossCheck           fails an exchange that has lost a lock   LockTransfer takes back locks that a queue has refused
  * KeptLocks           notes the locks of the calling thread
@@ -80,7 +82,10 @@ final class GuardedStep extends StepWrapper {
         if (followsTransactedJms(exchange)) {
             MessageTransaction.begin(exchange);
         }
-        AsyncCallback after = sends && WorkEnd.isOpenIn(exchange) ? afterSend(exchange, callback) : callback;
+        AsyncCallback after = ParallelParts.beforeStep(exchange, callback);
+        if (sends && WorkEnd.isOpenIn(exchange)) {
+            after = afterSend(exchange, after);
+        }
         List<ExchangeLocks> locks = ExchangeLocks.seenBy(exchange);
         boolean checksLoss = !locks.isEmpty() && !isForFailures;
         if (checksLoss && !isOfHandler) {

@@ -2,15 +2,20 @@
 package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.work.ExchangeLocks;
+import io.camelredlock.component.internal.work.ParallelParts;
+import java.util.List;
+import java.util.Optional;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.processor.LoopProcessor;
 import org.apache.camel.processor.MulticastProcessor;
+import org.apache.camel.processor.RecipientList;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
+import org.apache.camel.processor.Pipeline;
 
 /**
- * Wraps a split, multicast or loop whose copies share the parent's unit of work. Camel does not report the end of a
+ * Wraps a split, loop or other step whose copies share the parent's unit of work. Camel does not report the end of a
  * copy, so its locks last until the parent completes. Sequential copies therefore share their locks, while parallel
  * copies exclude each other. Thread-safe.
  *
@@ -30,15 +35,25 @@ final class SharedUnitOfWork extends DelegateAsyncProcessor {
         if (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
             return new SharedUnitOfWork(step, !parts.isParallelProcessing());
         }
+        if (recipientListIn(plain).filter(list -> list.isShareUnitOfWork() && list.isParallelProcessing()).isPresent()) {
+            return new SharedUnitOfWork(step, false);
+        }
         return plain instanceof LoopProcessor loop && loop.isCopy() ? new SharedUnitOfWork(step, true) : step;
+    }
+
+    /** Camel puts a recipientList into a pipeline, behind the step that computes the recipients. */
+    static Optional<RecipientList> recipientListIn(Processor plain) {
+        List<Processor> steps = plain instanceof Pipeline pipeline && pipeline.hasNext() ? pipeline.next() : List.of(plain);
+        return steps.stream().filter(RecipientList.class::isInstance).map(RecipientList.class::cast).findAny();
     }
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
         Runnable afterParts = ExchangeLocks.shareWithParts(exchange, sequential);
+        AsyncCallback after = sequential ? callback : ParallelParts.begin(exchange, callback);
         return super.process(exchange, done -> {
             afterParts.run();
-            callback.done(done);
+            after.done(done);
         });
     }
 }

@@ -112,6 +112,7 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
     }
 
     private static ExchangeLocks begin(Exchange exchange) {
+        ParallelParts.beforeLease(exchange);
         ExchangeLocks own = new ExchangeLocks(exchange);
         List<ExchangeLocks> levels = open(exchange);
         levels.add(0, own);
@@ -240,7 +241,7 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
 
     private boolean isOwnedBy(Exchange exchange) {
         UnitOfWork first = owner;
-        return (first != null && first.equals(exchange.getUnitOfWork()))
+        return (first != null && ParallelParts.isSameUnit(first, exchange.getUnitOfWork()))
                 || exchange.getExchangeExtension().containsOnCompletion(this);
     }
 

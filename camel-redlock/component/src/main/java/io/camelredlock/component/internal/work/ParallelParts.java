@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import io.camelredlock.component.internal.routes.ExchangeState;
+import io.camelredlock.core.Outcome;
+import org.apache.camel.spi.Synchronization;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.camel.AsyncCallback;
+import org.apache.camel.Exchange;
+import org.apache.camel.Ordered;
+import org.apache.camel.spi.UnitOfWork;
+import org.apache.camel.support.SynchronizationAdapter;
+import org.apache.camel.support.UnitOfWorkHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a parallel split, multicast or recipientList whose parts share the unit of work. Thread-safe.
+ *
+ * <p>After a timeout or with stopOnException, Camel completes that unit while some parts still run. It would release
+ * their locks in mid-work, and never release those that they acquire later. So a part that takes a lease keeps its
+ * completions in a {@link PartUnit} until it ends. They then run when the whole completes, or at once if it already has.
+ */
+public final class ParallelParts extends SynchronizationAdapter {
+
+    private static final ExchangeState<ParallelParts> RUN = new ExchangeState<>("CamelRedlockParallelParts");
+    private static final ExchangeState<PartUnit> PART = new ExchangeState<>("CamelRedlockParallelPart");
+
+    private final String wholeId;
+    private final UnitOfWork shared;
+    private final boolean hadCaught;
+
+    /** Set if the whole is itself such a part. */
+    private final @Nullable PartUnit outer;
+
+    /** The completions of the parts that have ended after the step. Camel may be too far on to take more. */
+    private final List<Synchronization> late = new ArrayList<>();
+
+    private boolean stepEnded;
+    private WorkEnd.@Nullable Outcome outcome;
+
+    private ParallelParts(Exchange whole) {
+        wholeId = whole.getExchangeId();
+        shared = whole.getUnitOfWork();
+        hadCaught = WorkEnd.hasCaught(whole);
+        outer = partOf(whole);
+    }
+
+    /** Called before the step that makes the parts. Returns the callback for that step. */
+    public static AsyncCallback begin(Exchange whole, AsyncCallback callback) {
+        if (whole.getUnitOfWork() == null) {
+            return callback;
+        }
+        ParallelParts around = RUN.get(whole);
+        ParallelParts run = new ParallelParts(whole);
+        RUN.set(whole, run);
+        return done -> {
+            RUN.set(whole, around);
+            PART.set(whole, run.outer);
+            run.endStep();
+            callback.done(done);
+        };
+    }
+
+    /** Called before every step. Returns the callback for that step. */
+    public static AsyncCallback beforeStep(Exchange exchange, AsyncCallback callback) {
+        PartUnit part = partOf(exchange);
+        return part == null ? callback : part.beforeStep(exchange, callback);
+    }
+
+    /** Call this before you add a completion that ends a lease. */
+    public static void beforeLease(Exchange exchange) {
+        PartUnit part = partOf(exchange);
+        if (part != null) {
+            exchange.getExchangeExtension().setUnitOfWork(part.unit());
+        }
+    }
+
+    /** Whether both are the same unit of work, or stand for it in its parts. */
+    public static boolean isSameUnit(UnitOfWork one, @Nullable UnitOfWork other) {
+        return other != null && PartUnit.behind(one).equals(PartUnit.behind(other));
+    }
+
+    /** A copy of a part belongs to that part for as long as it shares the unit of work. */
+    private static @Nullable PartUnit partOf(Exchange exchange) {
+        ParallelParts run = RUN.get(exchange);
+        if (run == null || run.wholeId.equals(exchange.getExchangeId()) || !isSameUnit(run.shared, exchange.getUnitOfWork())) {
+            return null;
+        }
+        PartUnit part = PART.get(exchange);
+        if (part == null || !part.isRunningIn(run)) {
+            part = new PartUnit(run, exchange);
+            PART.set(exchange, part);
+        }
+        return part;
+    }
+
+    private synchronized void endStep() {
+        stepEnded = true;
+        addToWhole(this);
+    }
+
+    private void addToWhole(Synchronization completion) {
+        (outer == null ? shared : outer.unit()).addSynchronization(completion);
+    }
+
+    void partEnded(Exchange part, List<Synchronization> completions) {
+        synchronized (this) {
+            if (outcome == null) {
+                completions.forEach(stepEnded ? late::add : this::addToWhole);
+                return;
+            }
+            if (outcome != WorkEnd.Outcome.DONE) {
+                part.setRollbackOnly(true); // a retry of the batch must not skip this part
+            }
+        }
+        UnitOfWorkHelper.doneSynchronizations(part, completions);
+    }
+
+    @Override
+    public void onDone(Exchange whole) {
+        synchronized (this) {
+            outcome = WorkEnd.outcomeOf(whole, hadCaught);
+        }
+        UnitOfWorkHelper.doneSynchronizations(whole, late);
+    }
+
+    /** A queue may refuse the copy that has taken the completions. */
+    @Override
+    public boolean allowHandover() {
+        return false;
+    }
+
+    /** After file moves and acknowledgements, and before the locks of the whole are released. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST - 2;
+    }
+}
