@@ -5,7 +5,10 @@ import io.camelredlock.component.internal.routes.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
+import org.apache.camel.processor.Resequencer;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the shapes of a route that defeat a lock or a leadership. Outages, ticks and keys have their own warnings. */
 final class StartWarnings {
@@ -24,7 +27,31 @@ final class StartWarnings {
                     "sorts its files, but a lock frees the consumer's thread, so they run at once and overtake each other."
                             + " To keep the order, set synchronous=true on the consumer, or on each redlock step and RedlockPolicy");
         }
+        droppedExchanges(outline).forEach(which -> warnings.add("takes a lock, permit or key that may stay held after its work,"
+                + " because Camel never completes " + which + ". Take it after that step, or use RedlockPolicy"));
         return warnings;
+    }
+
+    /** A policy releases its lock at the end of its block, and so needs no completion. */
+    private static Stream<String> droppedExchanges(RouteOutline outline) {
+        List<Step> steps = outline.underLease();
+        boolean hasKeyOfFile = steps.contains(outline.root());
+        return steps.stream()
+                .dropWhile(step -> !hasKeyOfFile && (!step.takesLease() || step.is("policy")))
+                .flatMap(step -> Stream.ofNullable(droppedBy(step, outline.route().getCamelContext())))
+                .distinct();
+    }
+
+    private static @Nullable String droppedBy(Step step, CamelContext context) {
+        if (step.is("resequence") && !(step.processor instanceof Resequencer batch && batch.isAllowDuplicates() && !batch.isIgnoreInvalidExchanges())) {
+            return "an exchange that resequence drops as a duplicate or as invalid";
+        }
+        for (String option : List.of("discardWhenFull", "purgeWhenStopping")) {
+            if (step.endpoints().anyMatch(queue -> Boolean.TRUE.equals(Endpoints.option(queue, option)))) {
+                return "an exchange that a queue with " + option + " drops";
+            }
+        }
+        return step.is("split") && context.getCamelContextExtension().getProcessorExchangeFactory().isPooled() ? "a pooled exchange that has passed a split" : null;
     }
 
     private static boolean sortsWithoutWaiting(Endpoint from) {
