@@ -36,9 +36,12 @@ final class LatePartsIT extends OneLockContext {
 
     @ParameterizedTest(name = "{0}, {1}, taken {2} the end of the whole")
     @CsvSource({
-        "split, lock, after", "split, lock, before", "split, permit, after", "split, policy, before", "split, key, after",
-        "split, key, before", "split, queued, after", "split, nested, after", "split, nested, before", "split, loop, after",
-        "timeout, lock, after", "timeout, key, before", "multicast, lock, after", "recipientList, lock, after"
+        "split, lock, after", "split, lock, before", "split, permit, after", "split, policy, before",
+                "split, key, after",
+        "split, key, before", "split, queued, after", "split, nested, after", "split, nested, before",
+                "split, loop, after",
+        "timeout, lock, after", "timeout, key, before", "multicast, lock, after", "handler, lock, after",
+                "recipientList, lock, after"
     })
     void aLeaseLastsAsLongAsItsPart(String shape, String feature, String moment) throws Exception {
         Processor none = exchange -> {};
@@ -56,24 +59,32 @@ final class LatePartsIT extends OneLockContext {
         assertThat(whole.isFailed()).isEqualTo(!shape.equals("timeout"));
         workMayEnd.countDown();
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> !locks.journal.entries().isEmpty() && leases() == 0);
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> !locks.journal.entries().isEmpty() && leases() == 0);
         assertThat(locks.journal.entries()).containsExactly("leases: 1");
         assertThat(locks.send("direct:" + feature).getException()).isNull();
         if (feature.equals("key")) {
-            assertThat(locks.journal.entries()).as("only a failed batch repeats its parts").hasSize(whole.isFailed() ? 2 : 1);
+            assertThat(locks.journal.entries())
+                    .as("only a failed batch repeats its parts")
+                    .hasSize(whole.isFailed() ? 2 : 1);
         }
     }
 
     @Test
     void aRecipientThatGetsItsLockLateReleasesIt() throws Exception {
         Lease other = locks.heldByOther(name);
-        startRoutes(r -> r.from("direct:in").recipientList(r.constant("redlock:" + name)).parallelProcessing().shareUnitOfWork().timeout(1_000));
+        startRoutes(r -> r.from("direct:in")
+                .recipientList(r.constant("redlock:" + name))
+                .parallelProcessing()
+                .shareUnitOfWork()
+                .timeout(1_000));
         locks.send("direct:in");
         await().until(() -> locks.component().redlock().waiters() == 1);
 
         other.close();
 
-        await().during(Duration.ofMillis(500)).until(() -> locks.component().redlock().waiters() == 0 && leases() == 0);
+        await().during(Duration.ofMillis(500))
+                .until(() -> locks.component().redlock().waiters() == 0 && leases() == 0);
     }
 
     private int leases() {
@@ -83,8 +94,27 @@ final class LatePartsIT extends OneLockContext {
     private void addShapes(RouteBuilder r) {
         split(r, "split", "bad", "late").stopOnException().toD("direct:${body}");
         split(r, "timeout", "late").timeout(1_000).to("direct:late").end().process(exchange -> partWaits.await());
-        r.from("direct:multicast").multicast().parallelProcessing().shareUnitOfWork().stopOnException().to("direct:bad", "direct:late");
-        r.from("direct:recipientList").recipientList(r.constant("direct:bad,direct:late")).parallelProcessing().shareUnitOfWork().stopOnException();
+        r.from("direct:handler")
+                .onException(IllegalStateException.class)
+                .multicast()
+                .parallelProcessing()
+                .shareUnitOfWork()
+                .stopOnException()
+                .to("direct:bad", "direct:late")
+                .end()
+                .end()
+                .throwException(new IllegalStateException("a fault"));
+        r.from("direct:multicast")
+                .multicast()
+                .parallelProcessing()
+                .shareUnitOfWork()
+                .stopOnException()
+                .to("direct:bad", "direct:late");
+        r.from("direct:recipientList")
+                .recipientList(r.constant("direct:bad,direct:late"))
+                .parallelProcessing()
+                .shareUnitOfWork()
+                .stopOnException();
     }
 
     private void addFeatures(RouteBuilder r) {
@@ -94,7 +124,9 @@ final class LatePartsIT extends OneLockContext {
         r.from("direct:acquire").to("redlock:" + name);
         r.from("direct:permit").to("redlock:" + name + "?permits=2").to("direct:work");
         r.from("direct:policy").policy(policy).to("direct:work");
-        r.from("direct:key").idempotentConsumer(r.constant(name), new RedlockIdempotentRepository("orders")).to("direct:work");
+        r.from("direct:key")
+                .idempotentConsumer(r.constant(name), new RedlockIdempotentRepository("orders"))
+                .to("direct:work");
         r.from("direct:queued").to("direct:acquire").to("seda:work?waitForTaskToComplete=Never");
         r.from("seda:work?pollTimeout=50").delay(200).to("direct:work");
         r.from("direct:loop").loop(2).copy().to("direct:acquire").end().to("direct:work");
@@ -102,6 +134,9 @@ final class LatePartsIT extends OneLockContext {
     }
 
     private static SplitDefinition split(RouteBuilder r, String route, String... parts) {
-        return r.from("direct:" + route).split(r.constant(List.of(parts))).parallelProcessing().shareUnitOfWork();
+        return r.from("direct:" + route)
+                .split(r.constant(List.of(parts)))
+                .parallelProcessing()
+                .shareUnitOfWork();
     }
 }

@@ -27,8 +27,10 @@ final class StartWarnings {
                     "sorts its files, but a lock frees the consumer's thread, so they run at once and overtake each other."
                             + " To keep the order, set synchronous=true on the consumer, or on each redlock step and RedlockPolicy");
         }
-        droppedExchanges(outline).forEach(which -> warnings.add("takes a lock, permit or key that may stay held after its work,"
-                + " because Camel never completes " + which + ". Take it after that step, or use RedlockPolicy"));
+        droppedExchanges(outline)
+                .forEach(which -> warnings.add("takes a lock, permit or key that may stay held after its work,"
+                        + " because Camel never completes " + which
+                        + ". Take it after that step, or use RedlockPolicy"));
         return warnings;
     }
 
@@ -38,12 +40,16 @@ final class StartWarnings {
         boolean hasKeyOfFile = steps.contains(outline.root());
         return steps.stream()
                 .dropWhile(step -> !hasKeyOfFile && (!step.takesLease() || step.is("policy")))
-                .flatMap(step -> Stream.ofNullable(droppedBy(step, outline.route().getCamelContext())))
+                .flatMap(step ->
+                        Stream.ofNullable(droppedBy(step, outline.route().getCamelContext())))
                 .distinct();
     }
 
     private static @Nullable String droppedBy(Step step, CamelContext context) {
-        if (step.is("resequence") && !(step.processor instanceof Resequencer batch && batch.isAllowDuplicates() && !batch.isIgnoreInvalidExchanges())) {
+        if (step.is("resequence")
+                && !(step.processor instanceof Resequencer batch
+                        && batch.isAllowDuplicates()
+                        && !batch.isIgnoreInvalidExchanges())) {
             return "an exchange that resequence drops as a duplicate or as invalid";
         }
         for (String option : List.of("discardWhenFull", "purgeWhenStopping")) {
@@ -51,7 +57,12 @@ final class StartWarnings {
                 return "an exchange that a queue with " + option + " drops";
             }
         }
-        return step.is("split") && context.getCamelContextExtension().getProcessorExchangeFactory().isPooled() ? "a pooled exchange that has passed a split" : null;
+        return step.is("split")
+                        && context.getCamelContextExtension()
+                                .getProcessorExchangeFactory()
+                                .isPooled()
+                ? "a pooled exchange that has passed a split"
+                : null;
     }
 
     private static boolean sortsWithoutWaiting(Endpoint from) {

@@ -16,8 +16,6 @@ import org.apache.camel.Processor;
 import org.apache.camel.RuntimeCamelException;
 import org.apache.camel.processor.Enricher;
 import org.apache.camel.processor.MulticastProcessor;
-import org.apache.camel.processor.Pipeline;
-import org.apache.camel.processor.RecipientList;
 import org.apache.camel.processor.aggregate.UseLatestAggregationStrategy;
 import org.apache.camel.processor.aggregate.UseOriginalAggregationStrategy;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
@@ -50,7 +48,8 @@ final class AggregationErrors extends ServiceSupport implements AggregationStrat
             CamelContextAware.trySetCamelContext(enrich.getAggregationStrategy(), context);
             enrich.setAggregationStrategy(new AggregationErrors(enrich.getAggregationStrategy()));
         }
-        boolean hasParts = plain instanceof MulticastProcessor || SharedUnitOfWork.recipientListIn(plain).isPresent();
+        boolean hasParts = plain instanceof MulticastProcessor
+                || SharedUnitOfWork.recipientListIn(plain).isPresent();
         return hasParts ? new PartsStep(step) : step;
     }
 

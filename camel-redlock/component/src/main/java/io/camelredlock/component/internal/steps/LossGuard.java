@@ -70,12 +70,9 @@ public final class LossGuard implements InterceptStrategy, Ordered {
                     ? target
                     : new GuardedStep(context, definition, path, plain, target, warned);
         }
-        Processor step = target;
-        if (!path.contains("onException")) {
-            step = path.get(0).equals("circuitBreaker")
-                    ? new CircuitBreakerSteps(step)
-                    : SharedUnitOfWork.of(plain, step);
-        }
+        Processor step = path.get(0).equals("circuitBreaker") && !path.contains("onException")
+                ? new CircuitBreakerSteps(target)
+                : SharedUnitOfWork.of(plain, target);
         step = AggregationErrors.watch(context, plain, step);
         step = new GuardedStep(context, definition, path, plain, step, warned);
         // The remaining wrappers must see the failure that the guard makes of an Error or a lost lock.

@@ -10,9 +10,9 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.processor.LoopProcessor;
 import org.apache.camel.processor.MulticastProcessor;
+import org.apache.camel.processor.Pipeline;
 import org.apache.camel.processor.RecipientList;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
-import org.apache.camel.processor.Pipeline;
 
 /**
  * Wraps a split, loop or other step whose copies share the parent's unit of work. Camel does not report the end of a
@@ -35,7 +35,9 @@ final class SharedUnitOfWork extends DelegateAsyncProcessor {
         if (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
             return new SharedUnitOfWork(step, !parts.isParallelProcessing());
         }
-        if (recipientListIn(plain).filter(list -> list.isShareUnitOfWork() && list.isParallelProcessing()).isPresent()) {
+        if (recipientListIn(plain)
+                .filter(list -> list.isShareUnitOfWork() && list.isParallelProcessing())
+                .isPresent()) {
             return new SharedUnitOfWork(step, false);
         }
         return plain instanceof LoopProcessor loop && loop.isCopy() ? new SharedUnitOfWork(step, true) : step;
@@ -43,8 +45,12 @@ final class SharedUnitOfWork extends DelegateAsyncProcessor {
 
     /** Camel puts a recipientList into a pipeline, behind the step that computes the recipients. */
     static Optional<RecipientList> recipientListIn(Processor plain) {
-        List<Processor> steps = plain instanceof Pipeline pipeline && pipeline.hasNext() ? pipeline.next() : List.of(plain);
-        return steps.stream().filter(RecipientList.class::isInstance).map(RecipientList.class::cast).findAny();
+        List<Processor> steps =
+                plain instanceof Pipeline pipeline && pipeline.hasNext() ? pipeline.next() : List.of(plain);
+        return steps.stream()
+                .filter(RecipientList.class::isInstance)
+                .map(RecipientList.class::cast)
+                .findAny();
     }
 
     @Override

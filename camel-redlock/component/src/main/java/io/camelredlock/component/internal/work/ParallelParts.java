@@ -2,13 +2,12 @@
 package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.internal.routes.ExchangeState;
-import io.camelredlock.core.Outcome;
-import org.apache.camel.spi.Synchronization;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.Ordered;
+import org.apache.camel.spi.Synchronization;
 import org.apache.camel.spi.UnitOfWork;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.apache.camel.support.UnitOfWorkHelper;
@@ -84,7 +83,9 @@ public final class ParallelParts extends SynchronizationAdapter {
     /** A copy of a part belongs to that part for as long as it shares the unit of work. */
     private static @Nullable PartUnit partOf(Exchange exchange) {
         ParallelParts run = RUN.get(exchange);
-        if (run == null || run.wholeId.equals(exchange.getExchangeId()) || !isSameUnit(run.shared, exchange.getUnitOfWork())) {
+        if (run == null
+                || run.wholeId.equals(exchange.getExchangeId())
+                || !isSameUnit(run.shared, exchange.getUnitOfWork())) {
             return null;
         }
         PartUnit part = PART.get(exchange);

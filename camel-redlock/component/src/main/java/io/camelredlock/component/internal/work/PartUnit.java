@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
-import org.apache.camel.spi.Synchronization;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -15,6 +14,7 @@ import java.util.function.Predicate;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
+import org.apache.camel.spi.Synchronization;
 import org.apache.camel.spi.SynchronizationRouteAware;
 import org.apache.camel.spi.SynchronizationVetoable;
 import org.apache.camel.spi.UnitOfWork;
@@ -46,7 +46,9 @@ final class PartUnit implements InvocationHandler {
 
     /** Returns the unit of work that Camel has created. */
     static UnitOfWork behind(UnitOfWork unit) {
-        return unit instanceof Proxy && Proxy.getInvocationHandler(unit) instanceof PartUnit part ? behind(part.shared) : unit;
+        return unit instanceof Proxy && Proxy.getInvocationHandler(unit) instanceof PartUnit part
+                ? behind(part.shared)
+                : unit;
     }
 
     boolean isRunningIn(ParallelParts parts) {
@@ -56,7 +58,8 @@ final class PartUnit implements InvocationHandler {
     synchronized UnitOfWork unit() {
         UnitOfWork made = unit;
         if (made == null) {
-            made = (UnitOfWork) Proxy.newProxyInstance(UnitOfWork.class.getClassLoader(), new Class<?>[] {UnitOfWork.class}, this);
+            made = (UnitOfWork)
+                    Proxy.newProxyInstance(UnitOfWork.class.getClassLoader(), new Class<?>[] {UnitOfWork.class}, this);
             unit = made;
         }
         return made;
@@ -86,9 +89,12 @@ final class PartUnit implements InvocationHandler {
         }
         switch (name) {
             case "removeSynchronization" -> completions.remove(arguments[0]);
-            case "handoverSynchronization" -> handOver((Exchange) arguments[0], arguments.length > 1 ? arguments[1] : null);
-            case "beforeRoute" -> routeAware().forEach(each -> each.onBeforeRoute((Route) arguments[1], (Exchange) arguments[0]));
-            case "afterRoute" -> routeAware().forEach(each -> each.onAfterRoute((Route) arguments[1], (Exchange) arguments[0]));
+            case "handoverSynchronization" ->
+                handOver((Exchange) arguments[0], arguments.length > 1 ? arguments[1] : null);
+            case "beforeRoute" ->
+                routeAware().forEach(each -> each.onBeforeRoute((Route) arguments[1], (Exchange) arguments[0]));
+            case "afterRoute" ->
+                routeAware().forEach(each -> each.onAfterRoute((Route) arguments[1], (Exchange) arguments[0]));
             case "pushRoute" -> pushed.incrementAndGet();
             case "popRoute" -> pop();
             default -> {}
@@ -101,7 +107,10 @@ final class PartUnit implements InvocationHandler {
     }
 
     private List<SynchronizationRouteAware> routeAware() {
-        return completions.stream().map(Synchronization::getRouteSynchronization).filter(Objects::nonNull).toList();
+        return completions.stream()
+                .map(Synchronization::getRouteSynchronization)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @SuppressWarnings("unchecked") // UnitOfWork declares this type.

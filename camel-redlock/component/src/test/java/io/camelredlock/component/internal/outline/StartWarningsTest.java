@@ -8,8 +8,6 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.WithoutRedis;
-import io.camelredlock.component.internal.outline.RouteOutline;
-import io.camelredlock.component.internal.outline.StartWarnings;
 import java.util.function.Function;
 import org.apache.camel.Route;
 import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
@@ -45,14 +43,22 @@ final class StartWarningsTest extends WithoutRedis {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("a");
         outlineOf(r -> {
-            Function<String, RouteDefinition> route = id -> r.from("direct:" + id).routeId(id);
+            Function<String, RouteDefinition> route =
+                    id -> r.from("direct:" + id).routeId(id);
             route.apply("batch").to("redlock:a").to("direct:sorted");
-            route.apply("stream").to("redlock:a?permits=2").resequence(r.body()).stream().log("next");
-            route.apply("full").idempotentConsumer(r.body(), new RedlockIdempotentRepository("a")).to("seda:a?discardWhenFull=true");
+            route.apply("stream").to("redlock:a?permits=2").resequence(r.body()).stream()
+                    .log("next");
+            route.apply("full")
+                    .idempotentConsumer(r.body(), new RedlockIdempotentRepository("a"))
+                    .to("seda:a?discardWhenFull=true");
             route.apply("purged").to("redlock:a").to("seda:b?purgeWhenStopping=true");
             route.apply("pooled").to("redlock:a").split(r.body()).log("part");
             route.apply("sorted").resequence(r.body()).to("redlock:b").to("seda:c");
-            route.apply("duplicates").to("redlock:a").resequence(r.body()).allowDuplicates().log("next");
+            route.apply("duplicates")
+                    .to("redlock:a")
+                    .resequence(r.body())
+                    .allowDuplicates()
+                    .log("next");
             route.apply("policy").policy(policy).to("direct:sorted");
         });
 
