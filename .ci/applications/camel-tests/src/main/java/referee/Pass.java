@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package referee;
+
+/** What each context of Camel's tests gets from us. */
+enum Pass {
+    /** Not even our jars. */
+    BARE,
+    /** The cluster service and the component, which no route uses. */
+    IDLE,
+    LOCK,
+    POLICY,
+    PERMIT,
+    REPOSITORY;
+
+    static Pass ofThisJvm() {
+        return valueOf(System.getProperty("pass"));
+    }
+
+    boolean hasFeature() {
+        return this != BARE && this != IDLE;
+    }
+}
