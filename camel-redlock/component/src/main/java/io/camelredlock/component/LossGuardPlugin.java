@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.steps.LossGuard;
+import io.camelredlock.component.internal.steps.StepInterceptor;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ContextServicePlugin;
 
@@ -13,6 +13,6 @@ public final class LossGuardPlugin implements ContextServicePlugin {
 
     @Override
     public void load(CamelContext camelContext) {
-        LossGuard.addTo(camelContext);
+        StepInterceptor.addTo(camelContext);
     }
 }

@@ -6,7 +6,7 @@ import io.camelredlock.component.internal.cluster.ClusterViews;
 import io.camelredlock.component.internal.cluster.IdleWatch;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
 import io.camelredlock.component.internal.options.BeanOptions;
-import io.camelredlock.component.internal.steps.LossGuard;
+import io.camelredlock.component.internal.steps.StepInterceptor;
 import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Takeover;
@@ -104,7 +104,7 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
             throw new IllegalStateException("RedlockClusterService has no CamelContext: add it to one with addService");
         }
         views.init(context.hasServices(RedlockClusterService.class).stream().map(RedlockClusterService::views));
-        LossGuard.addTo(context);
+        StepInterceptor.addTo(context);
     }
 
     @Override

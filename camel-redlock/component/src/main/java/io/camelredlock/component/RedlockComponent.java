@@ -7,7 +7,7 @@ import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockName;
 import io.camelredlock.component.internal.monitor.LockRoutes;
 import io.camelredlock.component.internal.outage.SourceRoutes;
-import io.camelredlock.component.internal.steps.LossGuard;
+import io.camelredlock.component.internal.steps.StepInterceptor;
 import io.camelredlock.component.internal.tick.TickJobs;
 import io.camelredlock.component.internal.work.StepCalls;
 import io.camelredlock.core.Redlock;
@@ -96,7 +96,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     @Override
     protected void doInit() throws Exception {
         super.doInit();
-        LossGuard.addTo(getCamelContext());
+        StepInterceptor.addTo(getCamelContext());
         LockRoutes.of(getCamelContext()).add(this, engine.locks()::routeOf);
         SourceRoutes.of(getCamelContext()).add(this, engine.locks().holdBack());
     }

@@ -6,7 +6,7 @@ import io.camelredlock.component.internal.key.Repository;
 import io.camelredlock.component.internal.key.RepositoryKeys;
 import io.camelredlock.component.internal.key.RepositorySettings;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
-import io.camelredlock.component.internal.steps.LossGuard;
+import io.camelredlock.component.internal.steps.StepInterceptor;
 import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;
@@ -193,7 +193,7 @@ public class RedlockIdempotentRepository extends ServiceSupport implements Idemp
         if (!context.equals(camelContext)) {
             camelContext = context;
             Repositories.of(context).add(repository);
-            LossGuard.addTo(context);
+            StepInterceptor.addTo(context);
         }
     }
 

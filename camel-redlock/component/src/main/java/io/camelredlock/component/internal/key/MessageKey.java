@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
-import io.camelredlock.component.internal.steps.WorkEndSteps;
+import io.camelredlock.component.internal.steps.BlockStep;
 import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.component.internal.work.Transactions;
 import io.camelredlock.component.internal.work.WorkEnd;
@@ -21,7 +21,7 @@ final class MessageKey extends TakenKey {
     private final boolean markAfterBlock;
     private final boolean isInTransaction;
     private volatile @Nullable WorkEnd work;
-    private volatile WorkEndSteps.@Nullable Block steps;
+    private volatile BlockStep.@Nullable Block steps;
     private volatile boolean unwritten;
     private volatile boolean confirmed;
 
@@ -39,7 +39,7 @@ final class MessageKey extends TakenKey {
     }
 
     /** Begins the work of an idempotentConsumer. */
-    void begin(Exchange owner, WorkEndSteps.Block block, Endings endings) {
+    void begin(Exchange owner, BlockStep.Block block, Endings endings) {
         steps = block;
         WorkEnd.Listener atEnd = atEnd(block.isRemoveOnFailure(), endings);
         WorkEnd begun = block.begin(owner, (outcome, failure) -> {
@@ -61,9 +61,9 @@ final class MessageKey extends TakenKey {
 
     /** With {@code removeOnFailure=false}, Camel would skip a retry as a duplicate and hide the failure. */
     @Override
-    boolean retry(Exchange exchange, WorkEndSteps.Block block, Endings endings) {
+    boolean retry(Exchange exchange, BlockStep.Block block, Endings endings) {
         WorkEnd failed = work;
-        WorkEndSteps.Block earlier = steps;
+        BlockStep.Block earlier = steps;
         if (failed == null
                 || earlier == null
                 || !wasTakenBy(exchange)
@@ -142,7 +142,7 @@ final class MessageKey extends TakenKey {
     @Override
     boolean hasFailed() {
         WorkEnd begun = work;
-        WorkEndSteps.Block block = steps;
+        BlockStep.Block block = steps;
         boolean staysTaken = begun != null && block != null && !block.isRemoveOnFailure() && begun.hasThrown();
         return begun != null && begun.hasFailed() && !staysTaken;
     }
@@ -158,7 +158,7 @@ final class MessageKey extends TakenKey {
     }
 
     private boolean failsWithBatch(Exchange batch) {
-        WorkEndSteps.Block block = steps;
+        BlockStep.Block block = steps;
         return isCompletedBy(batch)
                 && !wasTakenBy(batch)
                 && (batch.isFailed() || ExchangeHelper.isFailureHandled(batch))

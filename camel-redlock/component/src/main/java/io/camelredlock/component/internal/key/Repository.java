@@ -2,7 +2,7 @@
 package io.camelredlock.component.internal.key;
 
 import io.camelredlock.component.internal.monitor.EngineMonitor;
-import io.camelredlock.component.internal.steps.WorkEndSteps;
+import io.camelredlock.component.internal.steps.BlockStep;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -61,7 +61,7 @@ public final class Repository {
 
     /** Takes a key for a route, or for the read lock of a file. */
     public boolean add(Exchange exchange, String key) {
-        Optional<WorkEndSteps.Block> block = WorkEndSteps.blockOf(bean);
+        Optional<BlockStep.Block> block = BlockStep.blockOf(bean);
         if (!isFromPoll(exchange)) {
             return keys().add(exchange, key, block);
         }

@@ -5,7 +5,7 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters.Event;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.DefaultTextWarning;
-import io.camelredlock.component.internal.steps.WorkEndSteps;
+import io.camelredlock.component.internal.steps.BlockStep;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.core.Lease;
@@ -100,7 +100,7 @@ public final class RepositoryKeys {
      * A message waits for a key in progress. If it were dropped as a duplicate, Camel would acknowledge it, and it would
      * be lost if the worker has crashed.
      */
-    boolean add(Exchange exchange, String key, Optional<WorkEndSteps.Block> block) {
+    boolean add(Exchange exchange, String key, Optional<BlockStep.Block> block) {
         Optional<TakenKey> kept = taken.find(key, own -> own.isHeld() && !own.hasFailed() && own.waitsFor(exchange));
         if (kept.isPresent()) {
             return block.isPresent() && kept.get().retry(exchange, block.get(), endings);

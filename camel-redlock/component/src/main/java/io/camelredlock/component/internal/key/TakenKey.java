@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
-import io.camelredlock.component.internal.steps.WorkEndSteps;
+import io.camelredlock.component.internal.steps.BlockStep;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.recipes.Once;
 import java.util.function.BooleanSupplier;
@@ -103,7 +103,7 @@ class TakenKey extends SynchronizationAdapter {
     }
 
     /** Begins the work again if the exchange is retrying the block in which it failed, and returns whether it is. */
-    boolean retry(Exchange exchange, WorkEndSteps.Block block, Endings endings) {
+    boolean retry(Exchange exchange, BlockStep.Block block, Endings endings) {
         return false;
     }
 

@@ -79,7 +79,7 @@ class WrappedStepsIT extends OneLockContext {
             r.from("direct:SharedUnitOfWork-loop").loop(2).copy().log("step");
             r.from("direct:PartsStep-split").split(r.body()).log("step");
             r.from("direct:PartsStep-recipientList").recipientList(r.body());
-            r.from("direct:WorkEndSteps")
+            r.from("direct:BlockStep")
                     .idempotentConsumer(r.body(), new RedlockIdempotentRepository("orders"))
                     .log("step");
             r.from("direct:InnerStep").markRollbackOnlyLast();

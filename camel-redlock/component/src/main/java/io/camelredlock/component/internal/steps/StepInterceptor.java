@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * <p>It comes inside all other interceptors, because they may change the thread or swallow an Error of the step. Their
  * own code may fail under a lock too, so a second instance guards it from outside. Without them, that one adds nothing.
  */
-public final class LossGuard implements InterceptStrategy, Ordered {
+public final class StepInterceptor implements InterceptStrategy, Ordered {
 
     private final int order;
     private final AtomicBoolean warned;
 
-    private LossGuard(int order, AtomicBoolean warned) {
+    private StepInterceptor(int order, AtomicBoolean warned) {
         this.order = order;
         this.warned = warned;
     }
@@ -40,11 +40,11 @@ public final class LossGuard implements InterceptStrategy, Ordered {
     public static void addTo(CamelContext context) {
         SourceRoutes.of(context);
         boolean present = context.getCamelContextExtension().getInterceptStrategies().stream()
-                .anyMatch(LossGuard.class::isInstance);
+                .anyMatch(StepInterceptor.class::isInstance);
         if (!present) {
             AtomicBoolean warned = new AtomicBoolean();
-            context.getCamelContextExtension().addInterceptStrategy(new LossGuard(LOWEST, warned));
-            context.getCamelContextExtension().addInterceptStrategy(new LossGuard(HIGHEST, warned));
+            context.getCamelContextExtension().addInterceptStrategy(new StepInterceptor(LOWEST, warned));
+            context.getCamelContextExtension().addInterceptStrategy(new StepInterceptor(HIGHEST, warned));
             context.addLifecycleStrategy(new ShapeWarnings());
         }
     }
@@ -78,7 +78,7 @@ public final class LossGuard implements InterceptStrategy, Ordered {
         // The remaining wrappers must see the failure that the guard makes of an Error or a lost lock.
         step = TransactedStep.of(context, definition, plain, step);
         if (plain instanceof IdempotentConsumer consumer) {
-            step = new WorkEndSteps(step, consumer);
+            step = new BlockStep(step, consumer);
         }
         boolean mayMarkRollback =
                 plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;

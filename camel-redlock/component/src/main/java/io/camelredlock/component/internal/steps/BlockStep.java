@@ -12,14 +12,14 @@ import org.apache.camel.spi.IdempotentRepository;
 import org.jspecify.annotations.Nullable;
 
 /** Shows {@link WorkEnd} the end of the steps of an idempotentConsumer, which Camel does not report. Thread-safe. */
-public final class WorkEndSteps extends StepWrapper {
+public final class BlockStep extends StepWrapper {
 
     /** An idempotentConsumer asks its repository first of all, on the thread that entered it. */
     private static final ThreadLocal<@Nullable Block> ENTERING = new ThreadLocal<>();
 
     private final IdempotentConsumer consumer;
 
-    WorkEndSteps(Processor step, IdempotentConsumer consumer) {
+    BlockStep(Processor step, IdempotentConsumer consumer) {
         super(step);
         this.consumer = consumer;
     }
