@@ -86,6 +86,7 @@ final class BesideLettuceIT {
         List<String> lines = new CopyOnWriteArrayList<>();
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.contains("commons-pool2"))
+                .filter(entry -> !entry.contains("commons-dbcp2")) // other tests bring it, and it needs the pool
                 .collect(Collectors.joining(File.pathSeparator));
 
         try (JvmProcess shop = JvmProcess.of(Shop.class)
