@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.shapes;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -33,13 +36,19 @@ class ShapeTableTest {
         String head =
                 Stream.of(Feature.values()).map(feature -> feature.title).collect(joining(" | ", "| shape | ", " |\n"));
         return head + "| --- ".repeat(Feature.values().length + 1) + "|\n"
-                + Stream.of(Shape.values()).map(ShapeTableTest::row).collect(joining());
+                + Stream.of(Shape.values())
+                        .collect(groupingBy(
+                                ShapeTableTest::cells,
+                                LinkedHashMap::new,
+                                mapping(shape -> shape.title, joining("; "))))
+                        .entrySet()
+                        .stream()
+                        .map(row -> "| " + row.getValue() + " | " + row.getKey() + " |\n")
+                        .collect(joining());
     }
 
-    private static String row(Shape shape) {
-        return Stream.of(Feature.values())
-                .map(feature -> cell(feature, shape))
-                .collect(joining(" | ", "| " + shape.title + " | ", " |\n"));
+    private static String cells(Shape shape) {
+        return Stream.of(Feature.values()).map(feature -> cell(feature, shape)).collect(joining(" | "));
     }
 
     private static String cell(Feature feature, Shape shape) {
