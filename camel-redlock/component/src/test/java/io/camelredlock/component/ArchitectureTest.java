@@ -4,10 +4,13 @@ package io.camelredlock.component;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameContaining;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -18,6 +21,8 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.camelredlock.core.HouseRules;
 import java.util.List;
+import org.apache.camel.Navigate;
+import org.apache.camel.Route;
 import org.apache.camel.spi.Metadata;
 
 /** Includes core and jedis, because some rules span all three modules. */
@@ -47,6 +52,19 @@ final class ArchitectureTest {
             List.of(
                     "options", "engine", "routes", "outline", "balance", "monitor", "cluster", "work", "outage",
                     "steps", "lock", "tick", "key"));
+
+    private static final DescribedPredicate<JavaAccess<?>> WALKS_A_ROUTE = DescribedPredicate.describe(
+            "it lists the steps or the definitions of routes",
+            access -> access.getTargetOwner().getPackageName().startsWith("org.apache.camel")
+                    && (access.getName().matches("getOutputs.*|getChildren|get\\w+Clauses|.*TypeInOutputs|getRouteDefinitions?|navigate")
+                            || (access.getName().equals("next") && access.getTargetOwner().isAssignableTo(Navigate.class))
+                            || (access.getName().equals("filter") && access.getTargetOwner().isAssignableTo(Route.class))));
+
+    @ArchTest
+    static final ArchRule ONLY_OUTLINES_WALK_ROUTES = noClasses().that().resideOutsideOfPackage("..internal.outline").should().accessTargetWhere(WALKS_A_ROUTE);
+
+    @ArchTest
+    static final ArchRule THAT_RULE_RECOGNISES_A_WALK = classes().that().haveSimpleName("RouteReader").should().accessTargetWhere(WALKS_A_ROUTE);
 
     @ArchTest
     static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();

@@ -17,12 +17,14 @@ import org.apache.camel.Exchange;
 import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -151,12 +153,16 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
         assertThat(journal.has("a")).isFalse();
     }
 
-    @Test
-    void aSideTransactionThatRollsBackLeavesTheKeyToTheMainOne() throws Exception {
+    /** Without a name, Camel takes the bean PROPAGATION_REQUIRED, whatever its propagation. */
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = {"REQUIRES_NEW", "{{unset:REQUIRES_NEW}}"})
+    void aSideTransactionThatRollsBackLeavesTheKeyToTheMainOne(@Nullable String policy) throws Exception {
+        a.context.getRegistry().bind("PROPAGATION_REQUIRED", a.context.getRegistry().lookupByName("REQUIRES_NEW"));
         a.start(r -> {
             once(r).to("direct:main");
             r.from("direct:main").transacted("REQUIRED").process(this::insert).to("direct:audit");
-            r.from("direct:audit").transacted("REQUIRES_NEW").markRollbackOnlyLast();
+            r.from("direct:audit").transacted(policy).markRollbackOnlyLast();
         });
 
         a.send("a");

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.outline.Definitions;
 import io.camelredlock.component.internal.routes.Handlers;
 import io.camelredlock.core.LeaseLostException;
 import java.util.Collections;
@@ -12,7 +13,6 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
-import org.apache.camel.model.OnExceptionDefinition;
 import org.apache.camel.support.ExchangeHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +50,7 @@ public final class TermCheck {
         isOutermost = parent.equals("route");
         isCollected = COLLECTING.contains(parent);
         isOfHandler = !Collections.disjoint(path, HANDLERS);
-        beginsHandler = step.getParent() instanceof OnExceptionDefinition handler
-                && handler.getOutputs().indexOf(step) == 0;
+        beginsHandler = Definitions.beginsHandler(step);
     }
 
     /** Returns the callback for the step, or null if it has failed the exchange. */

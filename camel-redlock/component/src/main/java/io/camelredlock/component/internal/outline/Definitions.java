@@ -9,6 +9,7 @@ import org.apache.camel.NoSuchBeanException;
 import org.apache.camel.builder.ExpressionClause;
 import org.apache.camel.builder.ValueBuilder;
 import org.apache.camel.model.IdempotentConsumerDefinition;
+import org.apache.camel.model.OnExceptionDefinition;
 import org.apache.camel.model.PolicyDefinition;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
@@ -48,6 +49,10 @@ public final class Definitions {
     /** Whether the step begins or joins a transaction, given its bean. */
     public static boolean isTransaction(NamedNode step, @Nullable Object bean) {
         return step instanceof TransactedDefinition || bean instanceof TransactedPolicy;
+    }
+
+    public static boolean beginsHandler(NamedNode step) {
+        return step.getParent() instanceof OnExceptionDefinition handler && handler.getOutputs().indexOf(step) == 0;
     }
 
     /** Follows a reference. Returns null if that names no bean, and so stands for the error handler of the context. */

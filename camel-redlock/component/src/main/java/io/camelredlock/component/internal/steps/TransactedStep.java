@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
+import io.camelredlock.component.internal.outline.Definitions;
 import io.camelredlock.component.internal.routes.Libraries;
 import io.camelredlock.component.internal.work.TransactedScope;
 import io.camelredlock.component.internal.work.WorkEnd;
@@ -11,13 +12,9 @@ import org.apache.camel.Exchange;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
 import org.apache.camel.jta.JtaTransactionErrorHandler;
-import org.apache.camel.model.PolicyDefinition;
 import org.apache.camel.model.ProcessorDefinitionHelper;
 import org.apache.camel.model.RouteDefinition;
-import org.apache.camel.model.TransactedDefinition;
-import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
 import org.apache.camel.processor.errorhandler.ErrorHandlerSupport;
-import org.apache.camel.spi.TransactedPolicy;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionDefinition;
@@ -45,35 +42,19 @@ final class TransactedStep extends StepWrapper {
         if (HAS_JTA && Jta.wrapEachAttempt(plain)) {
             return step;
         }
-        Object policy = policyOf(context, definition);
-        return definition instanceof TransactedDefinition
-                        || policy instanceof TransactedPolicy
+        Object policy = Definitions.beanOf(context, definition);
+        return Definitions.isTransaction(definition, policy)
                         || (plain instanceof ErrorHandlerSupport handler && handler.supportTransacted())
                 ? new TransactedStep(
                         step, HAS_SPRING && Spring.requiresNew(policy) && !overridesPolicy(context, definition))
                 : step;
     }
 
-    private static @Nullable Object policyOf(CamelContext context, NamedNode definition) {
-        if (definition instanceof TransactedDefinition step) {
-            return step.getPolicy() != null ? step.getPolicy() : bean(context, step.getRef());
-        }
-        if (definition instanceof PolicyDefinition step) {
-            return step.getPolicy() != null ? step.getPolicy() : bean(context, step.getRef());
-        }
-        return null;
-    }
-
     /** If the route has a transactional error handler, Camel takes the propagation from that and not from the policy. */
     private static boolean overridesPolicy(CamelContext context, NamedNode definition) {
         RouteDefinition route = ProcessorDefinitionHelper.getRoute(definition);
-        Object declared = route == null ? null : route.getErrorHandlerFactory();
-        Object handler = declared instanceof RefErrorHandlerDefinition named ? bean(context, named.getRef()) : declared;
+        Object handler = route == null ? null : Definitions.errorHandler(context, route.getErrorHandlerFactory());
         return handler instanceof ErrorHandlerFactory factory && factory.supportTransacted();
-    }
-
-    private static @Nullable Object bean(CamelContext context, @Nullable String ref) {
-        return ref == null ? null : context.getRegistry().lookupByName(ref.replaceFirst("^#(bean:)?", ""));
     }
 
     @Override
