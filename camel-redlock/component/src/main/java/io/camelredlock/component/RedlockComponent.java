@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockName;
 import io.camelredlock.component.internal.monitor.LockRoutes;
 import io.camelredlock.component.internal.outage.SourceRoutes;
+import io.camelredlock.component.internal.outline.Features;
 import io.camelredlock.component.internal.steps.StepInterceptor;
 import io.camelredlock.component.internal.tick.TickJobs;
 import io.camelredlock.component.internal.work.StepCalls;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe once configured.
  */
 @Component("redlock")
-public class RedlockComponent extends DefaultComponent implements SSLContextParametersAware {
+public class RedlockComponent extends DefaultComponent implements SSLContextParametersAware, Features.Locks {
 
     private final PropertyConfigurer endpointOptions = new OptionConfigurer(new RedlockEndpointConfigurer());
     private final PropertyConfigurer options = new ComponentOptions(new RedlockComponentConfigurer());

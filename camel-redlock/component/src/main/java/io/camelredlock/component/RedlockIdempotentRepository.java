@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.key.Repository;
 import io.camelredlock.component.internal.key.RepositoryKeys;
 import io.camelredlock.component.internal.key.RepositorySettings;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
+import io.camelredlock.component.internal.outline.Features;
 import io.camelredlock.component.internal.steps.StepInterceptor;
 import java.util.Objects;
 import org.apache.camel.CamelContext;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
         label = "bean",
         description = "Processes each message or file once in a cluster, with leases and marks on Redis (Redlock)",
         annotations = {"interfaceName=org.apache.camel.spi.IdempotentRepository"})
-public class RedlockIdempotentRepository extends ServiceSupport implements IdempotentRepository, CamelContextAware {
+public class RedlockIdempotentRepository extends ServiceSupport implements IdempotentRepository, CamelContextAware, Features.Keys {
 
     @Metadata(
             description = "The name under which all members share their keys. It must not contain a colon or brace.",

@@ -1,13 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
-import org.jspecify.annotations.Nullable;
+import io.camelredlock.component.internal.outline.Features;
 
 /** A policy that locks a block of a route. It stays because 0.5.0 released it as a type of RedlockPolicy. */
-public interface LockPolicy {
-
-    String getComponent();
-
-    @Nullable
-    Long getTimeout();
-}
+public interface LockPolicy extends Features.Block {}

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
-import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.internal.routes.Endpoints;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +28,7 @@ public record RouteOutline(Route route, Step root, boolean mayTakeLeases) {
     /** Returns the steps from the first lock, permit or key on, also those of called routes. */
     public List<Step> underLease() {
         if (Stream.of("idempotentRepository", "inProgressRepository")
-                .anyMatch(name -> Endpoints.option(route.getEndpoint(), name) instanceof RedlockIdempotentRepository)) {
+                .anyMatch(name -> Endpoints.option(route.getEndpoint(), name) instanceof Features.Keys)) {
             return root.reach();
         }
         return mayTakeLeases

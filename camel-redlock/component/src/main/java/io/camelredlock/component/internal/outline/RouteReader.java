@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.routes.RouteFlags;
 import java.util.ArrayDeque;
@@ -109,7 +108,7 @@ final class RouteReader {
                     : urisOf(step)
                             .map(uri -> new Step.Target(uri.strip(), null))
                             .toList();
-            List<Step.Lock> locks = bean instanceof RedlockPolicy policy
+            List<Step.Lock> locks = bean instanceof Features.Block policy
                     ? List.of(new Step.Lock(policy.getComponent(), policy.getTimeout() == null, policy.isSynchronous()))
                     : targets.stream()
                             .flatMap(target -> Uris.lockOf(context, target).stream())

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
-import io.camelredlock.component.RedlockIdempotentRepository;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -70,7 +69,7 @@ public final class Step {
 
     /** Whether the exchange holds a lock, a permit or a key from this step on. */
     public boolean takesLease() {
-        return isLock() || bean instanceof RedlockIdempotentRepository;
+        return isLock() || bean instanceof Features.Keys;
     }
 
     /** False for what Camel runs beside the route, and for a {@code to} that it has left out. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
-import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.routes.Endpoints;
 import java.net.URISyntaxException;
@@ -36,7 +35,7 @@ public final class Uris {
     /** Options that the route computes count as those of a lock, so that the start warns. */
     static Optional<Step.Lock> lockOf(CamelContext context, Step.Target target) {
         String scheme = StringHelper.before(target.uri(), ":", "");
-        if (!scheme.equals("redlock") && !(context.hasComponent(scheme) instanceof RedlockComponent)) {
+        if (!scheme.equals("redlock") && !(context.hasComponent(scheme) instanceof Features.Locks)) {
             return Optional.empty();
         }
         Map<String, Object> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

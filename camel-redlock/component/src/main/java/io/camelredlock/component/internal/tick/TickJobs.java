@@ -197,9 +197,8 @@ public final class TickJobs {
                 .filter(name -> !inRoutes.containsKey(name))
                 .forEach(this::unwatch);
         Map<String, List<TickWay>> ways = outlines.stream()
-                .flatMap(outline -> TickWay.from(outline).stream())
-                .filter(way -> steps.containsKey(way.step()))
-                .collect(Collectors.groupingBy(way -> way.step().getResource()));
+                .flatMap(outline -> TickWay.from(outline, steps).stream())
+                .collect(Collectors.groupingBy(way -> way.step().name()));
         inRoutes.forEach((name, step) -> {
             List<TickWay> found = ways.getOrDefault(name, List.of());
             Watched known = watched.get(name);
@@ -218,7 +217,7 @@ public final class TickJobs {
 
     private void replace(CamelEngine engine, TickStep any, List<TickWay> ways) {
         TickWay only = ways.size() == 1 ? ways.get(0) : null;
-        TickStep step = only == null ? any : steps.getOrDefault(only.step(), any);
+        TickStep step = only == null ? any : only.step();
         TickTime times = new TickTime();
         Schedule fires = only == null
                 ? Schedule.UNKNOWN
@@ -294,7 +293,7 @@ public final class TickJobs {
         TickWay.warningsOf(known.ways(), known.step().name(), known.step().catchUp())
                 .forEach(LOG::warn);
         for (TickWay way : known.ways()) {
-            Long period = way.step().getPeriod();
+            Long period = way.step().period();
             TickSource source = way.source();
             if (period != null && source.interval() == 0) {
                 known.job().slots().foresee(source.route().getRouteId(), source.schedule(), period, now);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.tick;
 
-import io.camelredlock.component.RedlockEndpoint;
-import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.Step;
@@ -24,10 +22,10 @@ import org.apache.camel.processor.SetHeaderProcessor;
  * @param mayFilter whether some exchanges may not get there
  * @param setsTime whether a step on the way sets the header that names a tick
  */
-record TickWay(TickSource source, RedlockEndpoint step, boolean mayFilter, boolean setsTime) {
+record TickWay(TickSource source, TickStep step, boolean mayFilter, boolean setsTime) {
 
-    /** Returns the first way to each job that the route reaches; none unless its consumer is a scheduler. */
-    static Collection<TickWay> from(RouteOutline outline) {
+    /** Returns the first way to each job that a scheduler reaches, given the steps by their endpoints. */
+    static Collection<TickWay> from(RouteOutline outline, Map<Object, TickStep> ticks) {
         Map<String, TickWay> ways = new LinkedHashMap<>();
         TickSource.of(outline.route()).ifPresent(source -> {
             boolean mayFilter = false;
@@ -36,9 +34,9 @@ record TickWay(TickSource source, RedlockEndpoint step, boolean mayFilter, boole
                 mayFilter |= step.processor instanceof FilterProcessor || step.processor instanceof ChoiceProcessor;
                 setsTime |= step.processor instanceof SetHeaderProcessor set
                         && TickSource.HEADER.equals(set.getHeaderName());
-                if (step.endpoints().findAny().orElse(null) instanceof RedlockEndpoint tick
-                        && tick.getOperation() == RedlockOperation.oncePerTick) {
-                    ways.putIfAbsent(tick.getResource(), new TickWay(source, tick, mayFilter, setsTime));
+                TickStep tick = step.endpoints().findAny().map(ticks::get).orElse(null);
+                if (tick != null) {
+                    ways.putIfAbsent(tick.name(), new TickWay(source, tick, mayFilter, setsTime));
                 }
             }
         });
@@ -49,7 +47,7 @@ record TickWay(TickSource source, RedlockEndpoint step, boolean mayFilter, boole
     static List<String> warningsOf(List<TickWay> ways, String job, long catchUp) {
         List<String> warnings = new ArrayList<>();
         for (TickWay way : ways) {
-            if (way.step.getPeriod() == null && !way.setsTime && !way.source.isKnown() && way.source.quartz() == null) {
+            if (way.step.period() == null && !way.setsTime && !way.source.isKnown() && way.source.quartz() == null) {
                 warnings.add("Route " + way.source.route().getRouteId()
                         + " uses oncePerTick, but its consumer has no schedule."
                         + " Each tick will fail unless the route sets the header scheduledFireTime. "
@@ -65,11 +63,11 @@ record TickWay(TickSource source, RedlockEndpoint step, boolean mayFilter, boole
     }
 
     Schedule firings() {
-        return setsTime && step.getPeriod() == null ? Schedule.UNKNOWN : source.schedule();
+        return setsTime && step.period() == null ? Schedule.UNKNOWN : source.schedule();
     }
 
     /** What the job's schedule depends on. A step that only starts again leaves it equal. */
     List<?> inputs() {
-        return List.of(source.route(), mayFilter, setsTime, Optional.ofNullable(step.getPeriod()), step.getCatchUp());
+        return List.of(source.route(), mayFilter, setsTime, Optional.ofNullable(step.period()), step.catchUp());
     }
 }

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import org.jspecify.annotations.Nullable;
+
+/** The types by which an outline recognises our public classes, which themselves depend on this package. */
+public interface Features {
+
+    /** The redlock component, under whatever name. */
+    interface Locks {}
+
+    /** The idempotent repository. */
+    interface Keys {}
+
+    /** The policy that locks a block. */
+    interface Block {
+        String getComponent();
+
+        @Nullable
+        Long getTimeout();
+
+        boolean isSynchronous();
+    }
+}
