@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
         label = "bean",
         description = "Processes each message or file once in a cluster, with leases and marks on Redis (Redlock)",
         annotations = {"interfaceName=org.apache.camel.spi.IdempotentRepository"})
-public class RedlockIdempotentRepository extends ServiceSupport implements IdempotentRepository, CamelContextAware, Features.Keys {
+public class RedlockIdempotentRepository extends ServiceSupport
+        implements IdempotentRepository, CamelContextAware, Features.Keys {
 
     @Metadata(
             description = "The name under which all members share their keys. It must not contain a colon or brace.",

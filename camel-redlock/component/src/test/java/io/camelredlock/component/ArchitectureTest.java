@@ -56,15 +56,24 @@ final class ArchitectureTest {
     private static final DescribedPredicate<JavaAccess<?>> WALKS_A_ROUTE = DescribedPredicate.describe(
             "it lists the steps or the definitions of routes",
             access -> access.getTargetOwner().getPackageName().startsWith("org.apache.camel")
-                    && (access.getName().matches("getOutputs.*|getChildren|get\\w+Clauses|.*TypeInOutputs|getRouteDefinitions?|navigate")
-                            || (access.getName().equals("next") && access.getTargetOwner().isAssignableTo(Navigate.class))
-                            || (access.getName().equals("filter") && access.getTargetOwner().isAssignableTo(Route.class))));
+                    && (access.getName()
+                                    .matches(
+                                            "getOutputs.*|getChildren|get\\w+Clauses|.*TypeInOutputs|getRouteDefinitions?|navigate")
+                            || (access.getName().equals("next")
+                                    && access.getTargetOwner().isAssignableTo(Navigate.class))
+                            || (access.getName().equals("filter")
+                                    && access.getTargetOwner().isAssignableTo(Route.class))));
 
     @ArchTest
-    static final ArchRule ONLY_OUTLINES_WALK_ROUTES = noClasses().that().resideOutsideOfPackage("..internal.outline").should().accessTargetWhere(WALKS_A_ROUTE);
+    static final ArchRule ONLY_OUTLINES_WALK_ROUTES = noClasses()
+            .that()
+            .resideOutsideOfPackage("..internal.outline")
+            .should()
+            .accessTargetWhere(WALKS_A_ROUTE);
 
     @ArchTest
-    static final ArchRule THAT_RULE_RECOGNISES_A_WALK = classes().that().haveSimpleName("RouteReader").should().accessTargetWhere(WALKS_A_ROUTE);
+    static final ArchRule THAT_RULE_RECOGNISES_A_WALK =
+            classes().that().haveSimpleName("RouteReader").should().accessTargetWhere(WALKS_A_ROUTE);
 
     @ArchTest
     static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();

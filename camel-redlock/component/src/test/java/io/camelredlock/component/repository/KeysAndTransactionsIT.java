@@ -158,7 +158,9 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
     @NullSource
     @ValueSource(strings = {"REQUIRES_NEW", "{{unset:REQUIRES_NEW}}"})
     void aSideTransactionThatRollsBackLeavesTheKeyToTheMainOne(@Nullable String policy) throws Exception {
-        a.context.getRegistry().bind("PROPAGATION_REQUIRED", a.context.getRegistry().lookupByName("REQUIRES_NEW"));
+        a.context
+                .getRegistry()
+                .bind("PROPAGATION_REQUIRED", a.context.getRegistry().lookupByName("REQUIRES_NEW"));
         a.start(r -> {
             once(r).to("direct:main");
             r.from("direct:main").transacted("REQUIRED").process(this::insert).to("direct:audit");

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
+import java.util.List;
 import java.util.Optional;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ErrorHandlerFactory;
 import org.apache.camel.NamedNode;
 import org.apache.camel.NoSuchBeanException;
+import org.apache.camel.Processor;
 import org.apache.camel.builder.ExpressionClause;
 import org.apache.camel.builder.ValueBuilder;
 import org.apache.camel.model.IdempotentConsumerDefinition;
@@ -16,12 +18,14 @@ import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
 import org.apache.camel.model.language.ConstantExpression;
 import org.apache.camel.model.language.ExpressionDefinition;
 import org.apache.camel.model.language.SimpleExpression;
+import org.apache.camel.processor.Pipeline;
+import org.apache.camel.processor.RecipientList;
 import org.apache.camel.spi.TransactedPolicy;
 import org.apache.camel.support.EndpointHelper;
 import org.apache.camel.util.ObjectHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what the definition of a step refers to. */
+/** Answers questions about one step. Wrappers ask them too, while Camel creates the route and no outline exists. */
 public final class Definitions {
 
     private Definitions() {}
@@ -52,7 +56,18 @@ public final class Definitions {
     }
 
     public static boolean beginsHandler(NamedNode step) {
-        return step.getParent() instanceof OnExceptionDefinition handler && handler.getOutputs().indexOf(step) == 0;
+        return step.getParent() instanceof OnExceptionDefinition handler
+                && handler.getOutputs().indexOf(step) == 0;
+    }
+
+    /** Camel puts a recipientList into a pipeline, behind the step that computes the recipients. */
+    public static Optional<RecipientList> recipientListIn(Processor plain) {
+        List<Processor> steps =
+                plain instanceof Pipeline pipeline && pipeline.hasNext() ? pipeline.next() : List.of(plain);
+        return steps.stream()
+                .filter(RecipientList.class::isInstance)
+                .map(RecipientList.class::cast)
+                .findAny();
     }
 
     /** Follows a reference. Returns null if that names no bean, and so stands for the error handler of the context. */

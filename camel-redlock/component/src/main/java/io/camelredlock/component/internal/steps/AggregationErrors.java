@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
+import io.camelredlock.component.internal.outline.Definitions;
 import io.camelredlock.component.internal.routes.Copies;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +50,7 @@ final class AggregationErrors extends ServiceSupport implements AggregationStrat
             enrich.setAggregationStrategy(new AggregationErrors(enrich.getAggregationStrategy()));
         }
         boolean hasParts = plain instanceof MulticastProcessor
-                || SharedUnitOfWork.recipientListIn(plain).isPresent();
+                || Definitions.recipientListIn(plain).isPresent();
         return hasParts ? new PartsStep(step) : step;
     }
 

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
+import io.camelredlock.component.internal.outline.Definitions;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.ParallelParts;
-import java.util.List;
-import java.util.Optional;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.processor.LoopProcessor;
 import org.apache.camel.processor.MulticastProcessor;
-import org.apache.camel.processor.Pipeline;
-import org.apache.camel.processor.RecipientList;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 
 /**
@@ -35,22 +32,12 @@ final class SharedUnitOfWork extends DelegateAsyncProcessor {
         if (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
             return new SharedUnitOfWork(step, !parts.isParallelProcessing());
         }
-        if (recipientListIn(plain)
+        if (Definitions.recipientListIn(plain)
                 .filter(list -> list.isShareUnitOfWork() && list.isParallelProcessing())
                 .isPresent()) {
             return new SharedUnitOfWork(step, false);
         }
         return plain instanceof LoopProcessor loop && loop.isCopy() ? new SharedUnitOfWork(step, true) : step;
-    }
-
-    /** Camel puts a recipientList into a pipeline, behind the step that computes the recipients. */
-    static Optional<RecipientList> recipientListIn(Processor plain) {
-        List<Processor> steps =
-                plain instanceof Pipeline pipeline && pipeline.hasNext() ? pipeline.next() : List.of(plain);
-        return steps.stream()
-                .filter(RecipientList.class::isInstance)
-                .map(RecipientList.class::cast)
-                .findAny();
     }
 
     @Override
