@@ -7,7 +7,6 @@ import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.internal.engine.Counters;
 import io.camelredlock.component.internal.routes.TickSource;
-import io.camelredlock.component.internal.tick.TickJobs;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodesExtension;
@@ -190,16 +189,16 @@ final class TickSourcesIT extends TwoTickingContexts {
 
         @Override
         public boolean hasNext() {
-            if (StackWalker.getInstance()
-                    .walk(frames ->
-                            frames.anyMatch(frame -> frame.getClassName().equals(TickJobs.class.getName())))) {
-                walks.incrementAndGet();
-            }
             return false;
         }
 
         @Override
         public List<Processor> next() {
+            if (StackWalker.getInstance()
+                    .walk(frames -> frames.anyMatch(
+                            frame -> frame.getClassName().startsWith("io.camelredlock.component.internal.")))) {
+                walks.incrementAndGet();
+            }
             return List.of();
         }
     }

@@ -3,8 +3,10 @@ package io.camelredlock.component.internal.outline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.WithoutRedis;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,17 @@ final class RouteOutlineTest extends WithoutRedis {
         assertThat(outline.locks())
                 .flatMap(step -> step.locks)
                 .isEqualTo(holdsBack == null ? List.of() : List.of(new Step.Lock("redlock", holdsBack, false)));
+    }
+
+    @Test
+    void aComponentIsOursUnderAnyName() throws Exception {
+        RedlockComponent renamed = new RedlockComponent();
+        renamed.getConfiguration().setNodes(DeadNodes.dead(2));
+        context.addComponent("locks", renamed);
+
+        RouteOutline outline = outlineOf(r -> r.from("direct:in").to("locks:a?lockName=${body?.id}%&timeout=1s"));
+
+        assertThat(outline.locks()).flatMap(step -> step.locks).containsExactly(new Step.Lock("locks", false, false));
     }
 
     @Test
