@@ -32,7 +32,9 @@ public record ConsumerProfile(
         /** What the route sends to the same broker joins its transaction. The producers of {@code sjms:} never do. */
         SHARES_SESSION,
         /** If its thread is freed, it pulls in all the work that its source has. */
-        PULLS_BACKLOG
+        PULLS_BACKLOG,
+        /** It sorts its items, but begins the next one as soon as its thread is freed. */
+        SORTS
     }
 
     /** The time after which the source delivers an unfinished item again, and its name for a message. */

@@ -9,6 +9,7 @@ import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.P
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.RECEIVES_COPIES;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.REDELIVERS;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.SHARES_SESSION;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.SORTS;
 import static java.util.Map.entry;
 
 import io.camelredlock.component.internal.outline.ConsumerProfile.Deadline;
@@ -120,7 +121,8 @@ public final class ConsumerTable {
     }
 
     private static void file(Row row) {
-        row.add(CAN_WAIT, REDELIVERS);
+        boolean sorts = row.has("sortBy") || row.has("sorter") || (row.has("preSort") && !row.is("preSort", false));
+        row.add(CAN_WAIT, REDELIVERS).addIf(sorts && !row.is("synchronous", true), SORTS);
         row.losesIf(row.has("moveFailed"), "parks the file. Remove moveFailed" + BAD_INPUT);
         row.losesIf(row.has("preMove"), "does not find the file again. Remove preMove");
     }

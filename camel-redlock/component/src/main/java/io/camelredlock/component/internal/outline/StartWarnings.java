@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.routes.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
-import org.apache.camel.Endpoint;
 import org.apache.camel.processor.Resequencer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ final class StartWarnings {
             warnings.add("has a Kamelet behind master:, but Camel runs the source of a Kamelet on every member."
                     + " Put master: into the from of the Kamelet instead");
         }
-        if (sortsWithoutWaiting(outline.route().getEndpoint()) && freesThread(outline)) {
+        if (ConsumerTable.profileOf(outline.route().getEndpoint()).has(Trait.SORTS) && freesThread(outline)) {
             warnings.add(
                     "sorts its files, but a lock frees the consumer's thread, so they run at once and overtake each other."
                             + " To keep the order, set synchronous=true on the consumer, or on each redlock step and RedlockPolicy");
@@ -63,14 +63,6 @@ final class StartWarnings {
                                 .isPooled()
                 ? "a pooled exchange that has passed a split"
                 : null;
-    }
-
-    private static boolean sortsWithoutWaiting(Endpoint from) {
-        return Endpoints.isOf(from, "file")
-                && !Boolean.TRUE.equals(Endpoints.option(from, "synchronous"))
-                && Stream.of("sortBy", "sorter", "preSort")
-                        .map(name -> Endpoints.option(from, name))
-                        .anyMatch(value -> value != null && !value.toString().equals("false"));
     }
 
     /** A lock in a transaction keeps its thread, and after {@code threads} the route has given up the order itself. */

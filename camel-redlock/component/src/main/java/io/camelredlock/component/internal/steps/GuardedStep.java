@@ -2,7 +2,8 @@
 package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.outage.TermCheck;
-import io.camelredlock.component.internal.routes.Endpoints;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.routes.Handlers;
 import io.camelredlock.component.internal.routes.LockTransfer;
 import io.camelredlock.component.internal.work.ExchangeLocks;
@@ -120,8 +121,7 @@ final class GuardedStep extends StepWrapper {
         if (known == null) {
             Route running = ExchangeHelper.getRoute(exchange);
             known = running != null
-                    && Endpoints.isOf(running.getEndpoint(), "jms")
-                    && Boolean.TRUE.equals(Endpoints.option(running.getEndpoint(), "transacted"));
+                    && ConsumerTable.profileOf(running.getEndpoint()).has(Trait.SHARES_SESSION);
             followsTransactedJms = known;
         }
         return known;

@@ -36,35 +36,35 @@ final class RunningTicks {
         byName.computeIfPresent(name, (same, tick) -> tick.run().equals(run) ? null : tick);
     }
 
-    /** Whether the waiter has run this tick already. If it keeps an earlier tick of the name, that one ends now. */
-    boolean hasRun(WorkEnd.Waiter waiter, String name, Instant time) {
+    /** Whether the dependent has run this tick already. If it keeps an earlier tick of the name, that one ends now. */
+    boolean hasRun(WorkEnd.Dependent dependent, String name, Instant time) {
         Tick kept = byName.get(name);
-        if (kept == null || !kept.run().lease().isValid() || !kept.work().waitsFor(waiter)) {
+        if (kept == null || !kept.run().lease().isValid() || !kept.work().waitsFor(dependent)) {
             return false;
         }
         if (kept.run().tick().isBefore(time)) {
-            end(Map.of(name, kept), waiter, name);
+            end(Map.of(name, kept), dependent, name);
             return false;
         }
         return true;
     }
 
     /**
-     * Returns an action that ends the ticks which only the waiter keeps open, because another member may be waiting for
+     * Returns an action that ends the ticks which only the dependent keeps open, because another member may be waiting for
      * one of them. It spares later ticks: the wait may end, and the wanted tick begin, just before the action runs.
      */
-    Runnable endOfKept(WorkEnd.Waiter waiter, String wanted) {
+    Runnable endOfKept(WorkEnd.Dependent dependent, String wanted) {
         long newest = added.get();
         return () -> {
             Map<String, Tick> earlier = new HashMap<>(byName);
             earlier.values().removeIf(tick -> tick.number() > newest);
-            end(earlier, waiter, wanted);
+            end(earlier, dependent, wanted);
         };
     }
 
-    private static void end(Map<String, Tick> ticks, WorkEnd.Waiter waiter, String wanted) {
+    private static void end(Map<String, Tick> ticks, WorkEnd.Dependent dependent, String wanted) {
         List<Map.Entry<String, Tick>> kept = ticks.entrySet().stream()
-                .filter(tick -> tick.getValue().work().waitsFor(waiter))
+                .filter(tick -> tick.getValue().work().waitsFor(dependent))
                 .toList();
         if (!kept.isEmpty()) {
             LOG.warn(
@@ -74,6 +74,6 @@ final class RunningTicks {
                     SafeText.line(kept.stream().map(Map.Entry::getKey).toList()),
                     SafeText.quoted(wanted));
         }
-        kept.forEach(tick -> tick.getValue().work().stopWaitingFor(waiter));
+        kept.forEach(tick -> tick.getValue().work().stopWaitingFor(dependent));
     }
 }

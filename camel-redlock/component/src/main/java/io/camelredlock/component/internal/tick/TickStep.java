@@ -154,15 +154,15 @@ public final class TickStep implements EndpointStep {
     private CompletableFuture<Optional<JobRun>> askForTurn(
             TickJobs.Job job, Instant tick, LockCall call, Exchange exchange, boolean isScheduled) {
         String resource = call.resources().get(0);
-        WorkEnd.Waiter waiter = WorkEnd.Waiter.of(exchange);
-        if (jobs.running().hasRun(waiter, resource, tick)) {
+        WorkEnd.Dependent dependent = WorkEnd.Dependent.of(exchange);
+        if (jobs.running().hasRun(dependent, resource, tick)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         CamelEngine engine = job.engine();
         LeaseRequest request = call.request(engine.redlock(), settings);
         CompletableFuture<Optional<JobRun>> turn = job.recipe().begin(tick, request, isScheduled);
-        if (waiter.transactionThread() != null || !waiter.open().isEmpty()) {
-            Runnable endOfKept = jobs.running().endOfKept(waiter, resource);
+        if (dependent.transactionThread() != null || !dependent.open().isEmpty()) {
+            Runnable endOfKept = jobs.running().endOfKept(dependent, resource);
             engine.schedule(
                     Collections.min(List.of(SUSPECT_DEADLOCK, request.timeout().dividedBy(2))), () -> {
                         if (!turn.isDone()) {

@@ -51,7 +51,7 @@ public final class ExchangeLock {
     }
 
     /** Where a lock was acquired. */
-    record Origin(@Nullable Route route, @Nullable Transaction transaction) {}
+    record Site(@Nullable Route route, @Nullable Transaction transaction) {}
 
     /** The work under a tick, which may outlast its exchange. */
     private record Work(WorkEnd end, CompletionStage<?> ended) {}
@@ -75,7 +75,7 @@ public final class ExchangeLock {
     private volatile Function<Exchange, String> holder = asking -> "an exchange of this context";
     private volatile Predicate<Exchange> owner = asking -> false;
     private volatile @Nullable String routeId;
-    private volatile Origin origin = new Origin(null, null);
+    private volatile Site site = new Site(null, null);
     private volatile @Nullable Work work;
 
     /** Set if a transaction has lent the lease. Completing it takes the place of a release. */
@@ -205,12 +205,12 @@ public final class ExchangeLock {
         return Optional.ofNullable(work).map(Work::end);
     }
 
-    void acquiredAt(Origin place) {
-        origin = place;
+    void acquiredAt(Site place) {
+        site = place;
     }
 
-    Origin origin() {
-        return origin;
+    Site site() {
+        return site;
     }
 
     long now() {

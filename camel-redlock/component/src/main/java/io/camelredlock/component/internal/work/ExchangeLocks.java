@@ -62,7 +62,7 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
             lock.acquiredInCompletion();
         }
         ExchangeLocks kept = keep(lock, exchange);
-        lock.acquiredAt(new ExchangeLock.Origin(ExchangeHelper.getRoute(exchange), Transactions.current(exchange)));
+        lock.acquiredAt(new ExchangeLock.Site(ExchangeHelper.getRoute(exchange), Transactions.current(exchange)));
         lock.heldBy(
                 kept::describe,
                 kept::isOwnedBy,

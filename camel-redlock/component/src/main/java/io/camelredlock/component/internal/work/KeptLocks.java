@@ -70,11 +70,11 @@ public final class KeptLocks {
         Kept kept = new Kept(lock);
         lock.keptBy(Thread.currentThread());
         if (locks.add(kept)) {
-            ShapeWarnings.transactionKeepsManyLocks(lock.origin().route(), MANY);
+            ShapeWarnings.transactionKeepsManyLocks(lock.site().route(), MANY);
         }
         if (transaction.isReadOnly()) {
             ShapeWarnings.readOnlyTransactionKeepsLock(
-                    lock.origin().route(), lock.purpose().names());
+                    lock.site().route(), lock.purpose().names());
         }
         lock.releaseAfter(kept.freed.thenCompose(free -> kept.returned));
         transaction.whenLocksEnd(() -> locks.free(kept));
@@ -201,7 +201,7 @@ public final class KeptLocks {
         }
         if (kept.lock.purpose().kind() == LockPurpose.Kind.LOCK) {
             ShapeWarnings.keptLockIsReleased(
-                    kept.lock.origin().route(), kept.lock.purpose().names());
+                    kept.lock.site().route(), kept.lock.purpose().names());
         }
         free(kept);
     }

@@ -72,10 +72,10 @@ public final class LockEnd {
             KeptLocks.keep(lock, current);
             return true;
         }
-        Transaction first = lock.origin().transaction();
+        Transaction first = lock.site().transaction();
         if (wanted && !lock.isLentToCall() && (current != null || (first != null && !first.hasEnded()))) {
             ShapeWarnings.lockEndsBeforeCommit(
-                    lock.origin().route(), lock.purpose().names());
+                    lock.site().route(), lock.purpose().names());
         }
         return false;
     }

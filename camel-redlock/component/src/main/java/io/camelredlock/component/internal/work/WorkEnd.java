@@ -53,11 +53,11 @@ public final class WorkEnd {
      * @param transactionThread its thread, if that is in a transaction
      * @param open the open work of the exchange and of its originals
      */
-    public record Waiter(@Nullable Thread transactionThread, List<WorkEnd> open) {
+    public record Dependent(@Nullable Thread transactionThread, List<WorkEnd> open) {
 
         /** Call this on the thread of the exchange. */
-        public static Waiter of(Exchange exchange) {
-            return new Waiter(Transactions.isOpen(exchange) ? Thread.currentThread() : null, openIn(exchange));
+        public static Dependent of(Exchange exchange) {
+            return new Dependent(Transactions.isOpen(exchange) ? Thread.currentThread() : null, openIn(exchange));
         }
     }
 
@@ -220,16 +220,16 @@ public final class WorkEnd {
         return machine.waitsForTransactionOf(Thread.currentThread());
     }
 
-    /** Whether the work cannot end before the waiter has: it waits for its transaction, or for its steps after {@code seda:}. */
-    public synchronized boolean waitsFor(Waiter waiter) {
-        return machine.waitsForTransactionOf(waiter.transactionThread())
-                || (machine.isHandedOn() && waiter.open().contains(this));
+    /** Whether the work cannot end before the dependent has: it waits for its transaction, or for its steps after {@code seda:}. */
+    public synchronized boolean waitsFor(Dependent dependent) {
+        return machine.waitsForTransactionOf(dependent.transactionThread())
+                || (machine.isHandedOn() && dependent.open().contains(this));
     }
 
-    /** Ends a deadlock with the waiter. A later failure of the waiter no longer undoes the work. */
-    public void stopWaitingFor(Waiter waiter) {
-        change(state ->
-                state.stopWaiting(waiter.transactionThread(), waiter.open().contains(this)));
+    /** Ends a deadlock with the dependent. A later failure of the dependent no longer undoes the work. */
+    public void stopWaitingFor(Dependent dependent) {
+        change(state -> state.stopWaiting(
+                dependent.transactionThread(), dependent.open().contains(this)));
     }
 
     /** Whether a step of the work has thrown. */

@@ -39,6 +39,7 @@ class ConsumerTableTest {
             kafka:a | CAN_WAIT || breakOnFirstError=true&autoCommitEnable=false
             kafka:a?breakOnFirstError=true | CAN_WAIT REDELIVERS | 300 |
             file:a | CAN_WAIT REDELIVERS ||
+            file:a?sortBy=b | CAN_WAIT REDELIVERS SORTS ||
             file:a?preMove=b | CAN_WAIT || Remove preMove
             sql:a?onConsumeFailed=b | CAN_WAIT || Remove onConsumeFailed
             sql:a?onConsumeFailed=b&transacted=true | CAN_WAIT REDELIVERS ||

@@ -24,7 +24,7 @@ class RunningTicksIT extends OneLockContext {
         TransactedScope transaction = TransactedScope.enter(exchange, false);
         try {
             WorkEnd kept = run("kept", exchange);
-            Runnable cure = ticks.endOfKept(WorkEnd.Waiter.of(exchange), "wanted");
+            Runnable cure = ticks.endOfKept(WorkEnd.Dependent.of(exchange), "wanted");
             WorkEnd wanted = run("wanted", exchange);
 
             cure.run();
