@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.management.ThreadMXBean;
+import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.fixture.EarlierComponent;
+import io.camelredlock.testkit.JvmProcess;
+import io.camelredlock.testkit.RedisNodes;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.camel.CamelContext;
+import org.apache.camel.ProducerTemplate;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.model.RouteDefinition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Compares what a step costs with release 0.5.0, in counts that do not depend on the speed of the machine. */
+@Tag("slow")
+@Tag("scenario")
+final class StepCostIT {
+
+    @Test
+    void aStepAllocatesNoMoreAndIsNoDeeper() throws Exception {
+        Map<String, Long> before = measure(EarlierComponent.V0_5_0.classPath());
+        Map<String, Long> now = measure(System.getProperty("java.class.path"));
+        System.out.println("0.5.0: " + before + ", now: " + now);
+
+        assertThat(now).allSatisfy((figure, cost) -> assertThat(cost).as(figure).isBetween(1L, before.get(figure)));
+    }
+
+    private static Map<String, Long> measure(String classPath) {
+        Map<String, Long> figures = new ConcurrentSkipListMap<>();
+        try (RedisNodes nodes = RedisNodes.start(1);
+                JvmProcess jvm = JvmProcess.of(Steps.class)
+                        .classPath(classPath)
+                        .jvmOptions("-XX:TieredStopAtLevel=1") // escape analysis would make the figures vary
+                        .arguments(nodes.addresses())
+                        .onLine(line -> figures.put(line.split("=", 2)[0], Long.valueOf(line.split("=", 2)[1])))
+                        .start()) {
+            await().atMost(Duration.ofMinutes(3)).until(() -> figures.size() == 4);
+        }
+        return figures;
+    }
+
+    /** Runs many steps in one exchange, without a lock and with one. */
+    public static final class Steps {
+
+        private static final int ROUNDS = 20_000;
+        private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+        private Steps() {}
+
+        public static void main(String[] arguments) throws Exception {
+            CamelContext context = new DefaultCamelContext();
+            context.disableJMX();
+            context.getComponent("redlock", RedlockComponent.class).getConfiguration().setNodes(arguments[0]);
+            RouteBuilder.addRoutes(context, r -> {
+                addSteps(r.from("direct:plain"));
+                addSteps(r.from("direct:locked").to("redlock:a?synchronous=true"));
+            });
+            context.start();
+            ProducerTemplate sender = context.createProducerTemplate();
+            for (String route : List.of("plain", "locked")) {
+                sender.sendBody("direct:" + route, "loads the classes");
+                long before = THREADS.getCurrentThreadAllocatedBytes();
+                Object frames = sender.requestBody("direct:" + route, "");
+                long bytes = THREADS.getCurrentThreadAllocatedBytes() - before;
+                System.out.println(route + " bytes=" + bytes / ROUNDS);
+                System.out.println(route + " frames=" + frames);
+            }
+            context.stop();
+        }
+
+        private static void addSteps(RouteDefinition route) {
+            route.loop(ROUNDS).process(exchange -> {}).end().process(exchange -> exchange.getMessage().setBody(Thread.currentThread().getStackTrace().length));
+        }
+    }
+}
