@@ -45,7 +45,6 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
             AtomicBoolean warned = new AtomicBoolean();
             context.getCamelContextExtension().addInterceptStrategy(new StepInterceptor(LOWEST, warned));
             context.getCamelContextExtension().addInterceptStrategy(new StepInterceptor(HIGHEST, warned));
-            context.addLifecycleStrategy(new ShapeWarnings());
         }
     }
 
@@ -60,7 +59,9 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
 
     @Override
     public Processor wrapProcessorInInterceptors(
-            CamelContext context, NamedNode definition, Processor target, @Nullable Processor nextTarget) {
+            CamelContext context, NamedNode definition, @Nullable Processor given, @Nullable Processor nextTarget) {
+        // A choice in precondition mode may have no step at all. Camel skips that only if nobody wraps it.
+        Processor target = given != null ? given : exchange -> {};
         Processor plain = nextTarget != null ? nextTarget : target;
         List<String> path = Stream.iterate(definition, Objects::nonNull, NamedNode::getParent)
                 .map(NamedNode::getShortName)
