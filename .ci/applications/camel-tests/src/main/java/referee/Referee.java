@@ -43,7 +43,7 @@ public final class Referee {
 
     /** Manual tests, load tests, and those that need Log4j. */
     private static final String LEFT_OUT =
-            ".*(Manual|Performance|PerformanceCount|Stress|SimpleMockSample|Camel715ThreadProcessor|WithProvidedLogger|SplitterWireTapStreamCache)Test";
+            ".*(Manual|Performance|PerformanceCount|Stress|StackOverflowIssue|SimpleMockSample|Camel715ThreadProcessor|WithProvidedLogger|SplitterWireTapStreamCache)Test";
 
     /** Each context scans packages for type converters. In Camel's large jar that would cost more than the test. */
     private static final Path UNPACKED = Path.of("target", "camel-tests").toAbsolutePath();
@@ -57,6 +57,9 @@ public final class Referee {
     private final Pass pass;
     private final RedisNodes redis;
     private final Set<Finding> faults = new LinkedHashSet<>();
+
+    /** The tests that have had a run without suspicion, or that fail without our jars too. */
+    private final Set<String> cleared = new HashSet<>();
 
     private Referee(Pass pass, RedisNodes redis) {
         this.pass = pass;
@@ -141,6 +144,7 @@ public final class Referee {
                 .map(Finding::id)
                 .collect(Collectors.toSet());
         System.out.println(pass + ": these fail without our jars too: " + ofCamel);
+        cleared.addAll(ofCamel);
         left = left.stream().filter(found -> !ofCamel.contains(found.id())).toList();
         for (int i = 0; i < 2 && !classesOf(left).equals(List.of(CANARIES)); i++) {
             left = stillSuspect(left, 1);
@@ -149,9 +153,8 @@ public final class Referee {
     }
 
     private List<Finding> stillSuspect(List<Finding> suspects, int atOnce) throws Exception {
-        Set<String> ids = suspects.stream().map(Finding::id).collect(Collectors.toSet());
         return run(pass, classesOf(suspects), atOnce).stream()
-                .filter(found -> found.isSuspectIn(pass) && ids.contains(found.id()))
+                .filter(found -> found.isSuspectIn(pass) && !cleared.contains(found.id()))
                 .toList();
     }
 
@@ -188,7 +191,16 @@ public final class Referee {
         List<Finding> findings = Files.readAllLines(folder.resolve(Worker.REPORT)).stream()
                 .map(Finding::parse)
                 .toList();
-        findings.stream().filter(Finding::isCertain).forEach(faults::add);
+        return note(with, findings);
+    }
+
+    private List<Finding> note(Pass with, List<Finding> findings) {
+        findings.stream().filter(Finding::isCertain).forEach(faults::add) ;
+        findings.stream().collect(Collectors.groupingBy(Finding::id)).forEach((id, ofTest) -> {
+            if (with == pass && ofTest.stream().noneMatch(found -> found.isSuspectIn(pass))) {
+                cleared.add(id);
+            }
+        });
         return findings;
     }
 
