@@ -195,7 +195,7 @@ public final class Referee {
     }
 
     private List<Finding> note(Pass with, List<Finding> findings) {
-        findings.stream().filter(Finding::isCertain).forEach(faults::add) ;
+        findings.stream().filter(Finding::isCertain).forEach(faults::add);
         findings.stream().collect(Collectors.groupingBy(Finding::id)).forEach((id, ofTest) -> {
             if (with == pass && ofTest.stream().noneMatch(found -> found.isSuspectIn(pass))) {
                 cleared.add(id);

@@ -28,7 +28,9 @@ public final class TestWatch implements AfterTestExecutionCallback, ExecutionCon
     /** On a busy machine, some repeated tests wait for a minute each time. */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext test) {
-        return test.getDisplayName().matches("repetition (?!1 ).*") ? ConditionEvaluationResult.disabled("it has run once") : ConditionEvaluationResult.enabled("it is new");
+        return test.getDisplayName().matches("repetition (?!1 ).*")
+                ? ConditionEvaluationResult.disabled("it has run once")
+                : ConditionEvaluationResult.enabled("it is new");
     }
 
     @Override

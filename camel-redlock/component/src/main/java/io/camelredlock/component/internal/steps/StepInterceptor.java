@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.outage.SourceRoutes;
-import io.camelredlock.component.internal.work.ShapeWarnings;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -9,13 +9,12 @@ import java.util.WeakHashMap;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
 import org.apache.camel.support.ExchangeHelper;
-import org.apache.camel.support.LifecycleStrategySupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns of routes whose shape defeats a lock or a leadership, and names the way round. Thread-safe. */
-public final class ShapeWarnings extends LifecycleStrategySupport {
+public final class ShapeWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShapeWarnings.class);
     private static final Set<Route> WARNED_OF_KAMELET = routes();
@@ -25,7 +24,7 @@ public final class ShapeWarnings extends LifecycleStrategySupport {
     private static final Set<Route> WARNED_OF_READ_ONLY = routes();
     private static final Set<Route> WARNED_OF_MANY = routes();
 
-    public ShapeWarnings() {}
+    private ShapeWarnings() {}
 
     private static Set<Route> routes() {
         return Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));

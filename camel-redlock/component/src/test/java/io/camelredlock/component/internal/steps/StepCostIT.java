@@ -61,7 +61,9 @@ final class StepCostIT {
         public static void main(String[] arguments) throws Exception {
             CamelContext context = new DefaultCamelContext();
             context.disableJMX();
-            context.getComponent("redlock", RedlockComponent.class).getConfiguration().setNodes(arguments[0]);
+            context.getComponent("redlock", RedlockComponent.class)
+                    .getConfiguration()
+                    .setNodes(arguments[0]);
             RouteBuilder.addRoutes(context, r -> {
                 addSteps(r.from("direct:plain"));
                 addSteps(r.from("direct:locked").to("redlock:a?synchronous=true"));
@@ -80,7 +82,11 @@ final class StepCostIT {
         }
 
         private static void addSteps(RouteDefinition route) {
-            route.loop(ROUNDS).process(exchange -> {}).end().process(exchange -> exchange.getMessage().setBody(Thread.currentThread().getStackTrace().length));
+            route.loop(ROUNDS)
+                    .process(exchange -> {})
+                    .end()
+                    .process(exchange ->
+                            exchange.getMessage().setBody(Thread.currentThread().getStackTrace().length));
         }
     }
 }

@@ -123,7 +123,14 @@ class WrappedStepsIT extends OneLockContext {
 
     @Test
     void aNestedChoiceWhosePreconditionsAllFailIsSkipped() throws Exception {
-        startRoutes(r -> r.from("direct:in").step().choice().precondition().when(r.simple("false")).log("never").end().process(locks.journal.step("after")));
+        startRoutes(r -> r.from("direct:in")
+                .step()
+                .choice()
+                .precondition()
+                .when(r.simple("false"))
+                .log("never")
+                .end()
+                .process(locks.journal.step("after")));
 
         assertThat(locks.send("direct:in").getException()).isNull();
         assertThat(locks.journal.entries()).containsExactly("after");
