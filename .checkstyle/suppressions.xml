@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE suppressions PUBLIC "-//Checkstyle//DTD SuppressionFilter Configuration 1.2//EN" "https://checkstyle.org/dtds/suppressions_1_2.dtd">
 <suppressions>
-  <!-- Records of options keep their released constructors. -->
-  <suppress checks="ParameterNumber" files="Options\.java$"/>
+  <!-- These records keep their released constructors. -->
+  <suppress checks="ParameterNumber" files="(Options|Evidence)\.java$"/>
 </suppressions>

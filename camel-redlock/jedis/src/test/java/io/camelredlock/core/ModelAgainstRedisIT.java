@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ModelAgainstRedisIT {
 
     @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
+    static final RedisNodesExtension REDIS = RedisNodesExtension.of(
+            RedisNodes.builder().nodes(1).arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru"));
 
     private static final int STEPS = Integer.getInteger("model.steps", 5_000);
     private static final long SEED = Long.getLong("model.seed", 20_261_130);
@@ -61,7 +62,7 @@ class ModelAgainstRedisIT {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             ACQUIRE | token, 'PX', ttl                  | token, 'PX', 2 * ttl
             ACQUIRE | 'NX', 'PX'                        | 'PX'
-            ACQUIRE | counter and not meta[2]           | counter
+            ACQUIRE | (meta[2] or '0') == '0'           | true
             ACQUIRE | if unreleased > 0 then            | if false then
             ACQUIRE | wanted > counter and wanted       | wanted
             ACQUIRE | key + keysEach, arg + argsEach    | key + keysEach, arg
@@ -69,12 +70,29 @@ class ModelAgainstRedisIT {
             EXTEND  | call('GET', own) == ARGV[arg + argsEach] | (isRenewal or call('GET', own) == ARGV[arg + argsEach])
             EXTEND  | and call('GET', own) ==           | and call('PEXPIRE', own, ttl) and call('GET', own) ==
             EXTEND  | call('HSET', name, 'x', ends)     | 0
-            EXTEND  | key / keysEach * size + j         | j
+            EXTEND  | floors[key / keysEach * size + j] | floors[j]
             MINT    | math.max(ttl + 0, call('PTTL', own)) | ttl + 0
             ADOPT   | lost(size + 2)                    | lost(size + 1)
             HEAL    | values[j] and 0 or meta.ends      | 0
             RELEASE | if isGiven(value, 1) then         | if value then
-            RELEASE | 'm', 'x', crowdField              | 'm'
+            RELEASE | name, 'm', 'x', ARGV[8] == '1' and 'v' or 'x' | name, 'm'
+            RELEASE | 'm', '', 'x', '0'                 | 'm', ''
+            RELEASE | meta[1] and not meta[2]           | meta[1]
+            RELEASE | call('PEXPIRE', name, ARGV[8 + j]) | do end
+            RELEASE | floor .. without(entries, id, token) | floor
+            RELEASE | floor .. without(entries, id, token) | floor .. entries
+            ACQUIRE | counter > lowest and counter or lowest | counter
+            ACQUIRE | fence .. entries                  | floor .. entries
+            ACQUIRE | call('PEXPIRE', name, life)       | do end
+            ACQUIRE | (since or meta[3]) and ends       | since and ends
+            ACQUIRE | (since or meta[3]) and ends       | meta[3] and ends
+            ACQUIRE | not string.find(entries, id, 1, true) | true
+            ACQUIRE | if id and not meta[1] then        | if false then
+            ACQUIRE | if latest then                    | if false then
+            MINT    | isHigher and counter or floor     | floor
+            EXTEND  | elseif since then                 | elseif false then
+            EXTEND  | meta.isRestored and unreleased > 0 | false
+            ADOPT   | without(entries, id, values[j])   | entries
             INSPECT | math.max(unreleased, metas[j].ends) | unreleased
             FORCE   | hasVanished(meta) and 0 or ends   | 0
             """)
@@ -94,6 +112,8 @@ class ModelAgainstRedisIT {
     }
 
     private static List<RandomSteps> compare(RedisNode redis, Function<Verb, Scripts.Script> lua) {
+        redis.command("SET", "cached", "value", "EX", "600");
+        assertThat(redis.evict()).isPositive();
         List<RandomSteps> episodes = new ArrayList<>();
         for (int done = 0; done < STEPS; done += STEPS_PER_EPISODE) {
             redis.flush();
@@ -101,6 +121,7 @@ class ModelAgainstRedisIT {
             try (ModelAndRedis both = new ModelAndRedis(redis, lua)) {
                 RandomSteps steps = new RandomSteps(both, new Random(seed));
                 episodes.add(steps);
+                steps.keepUnreleasedEnd("seed " + seed);
                 for (int step = 0; step < STEPS_PER_EPISODE; step++) {
                     steps.next("seed " + seed + " step " + step);
                 }

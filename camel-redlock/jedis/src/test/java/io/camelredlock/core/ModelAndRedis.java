@@ -9,11 +9,15 @@ import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.PassiveSession;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
+import io.camelredlock.jedis.internal.node.CallGroups;
+import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.script.Scripts;
 import io.camelredlock.testkit.RedisNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -22,8 +26,9 @@ import redis.clients.jedis.Jedis;
  */
 final class ModelAndRedis implements AutoCloseable {
 
+    /** These names share a page of the ledger. */
     static final List<Resource> RESOURCES =
-            List.of(Resource.lock("a"), Resource.lock("b"), Resource.lock("c"), Resource.leadership("a"));
+            List.of(Resource.lock("a"), Resource.lock("b1624"), Resource.lock("c4089"), Resource.leadership("a8017"));
 
     private static final long LONGEST_MILLIS = 60_000;
 
@@ -34,32 +39,65 @@ final class ModelAndRedis implements AutoCloseable {
     private static final String AGE = "local left = redis.call('PTTL', KEYS[1]) - ARGV[1] "
             + "if left > 0 then redis.call('PEXPIRE', KEYS[1], left) else redis.call('DEL', KEYS[1]) end "
             + "for name, unit in pairs({c = 1024, x = 1, v = 1, g = 1}) do local old = redis.call('HGET', KEYS[2], name) "
-            + "if old and tonumber(old) > 0 then redis.call('HSET', KEYS[2], name, string.format('%.0f', old - unit * ARGV[1])) end end";
+            + "if old and tonumber(old) > 0 then redis.call('HSET', KEYS[2], name, string.format('%.0f', old - unit * ARGV[1])) end end "
+            + "left = redis.call('PTTL', KEYS[2]) if left > 0 then redis.call('PEXPIRE', KEYS[2], left - ARGV[1]) end";
+
+    private static final String AGE_LEDGER = """
+        local function aged(number, unit) return number == '0' and number or string.format('%.0f', number - unit * ARGV[1]) end
+        local fields = redis.call('HGETALL', KEYS[1])
+        for i = 1, #fields, 2 do
+          local page = string.gsub(fields[i + 1], '^%d+', function(first) return aged(first, #fields[i] == 3 and 1024 or 1) end)
+          redis.call('HSET', KEYS[1], fields[i], (string.gsub(page, ':(%d+)', function(ended) return ':' .. aged(ended, 1) end)))
+        end""";
+
+    private static final String LEDGER = "redlock-node:ledger";
+    private static final String CONFIG = "redlock-node:config";
 
     private final VirtualTime time = new VirtualTime();
     private final ModelServer model = new ModelServer(time, "model");
     private final Jedis control;
     private final PassiveSession session;
+    private final ScriptCalls scripts;
     private long agedMillis;
 
     /** {@code lua} supplies the script of each verb. */
     ModelAndRedis(RedisNode redis, Function<Verb, Scripts.Script> lua) {
         model.longest(Duration.ofMillis(LONGEST_MILLIS));
+        model.keepRecords(Duration.ofMillis(3 * LONGEST_MILLIS), true);
         RedlockOptions engine = RedlockOptions.builder()
                 .ttl(Duration.ofMillis(LONGEST_MILLIS))
                 .takeover(Takeover.GUARDED)
                 .build();
         JedisOptions options = JedisOptions.builder().nodes(redis.address()).build();
         control = redis.jedis();
-        session = new PassiveSession(new NodeSettings(options, engine, Runnable::run, Conversation.TICKER), lua);
+        Stream.of(Verb.values())
+                .map(lua)
+                .distinct()
+                .forEach(script -> control.scriptLoad(script.source())); // A repeated call would run out of order.
+        NodeSettings settings = new NodeSettings(options, engine, Runnable::run, Conversation.TICKER);
+        scripts = new ScriptCalls(settings);
+        session = new PassiveSession(settings, lua);
+        evictLedger(); // Each run begins without a seal.
     }
 
     /** Sends the commands in one write. Asserts that both servers give the same answers, and returns the real ones. */
     List<Answer> ask(List<Command> commands, boolean areRenewals, String where) {
         List<Answer> answers = session.ask(commands, areRenewals);
-        for (int i = 0; i < commands.size(); i++) {
-            compare(commands.get(i), answers.get(i), areRenewals, where);
+        // The names share a floor, so the model must run the commands in the order of the script calls.
+        List<Integer> places = IntStream.range(0, commands.size()).boxed().toList();
+        for (List<Integer> group :
+                CallGroups.of(places, i -> new Call(commands.get(i), areRenewals, answer -> {}), scripts::canShare)) {
+            group.forEach(i -> compare(commands.get(i), answers.get(i), areRenewals, where));
         }
+        String since = control.pttl(CONFIG) == -1 ? control.hget(LEDGER, "since") : null;
+        assertThat(model.ledger().sinceMillis() - (since == null ? 0 : Long.parseLong(since) + agedMillis))
+                .as("%s: model: since", where)
+                .isBetween(-TOLERANCE_MILLIS, TOLERANCE_MILLIS);
+        commands.get(0)
+                .resources()
+                .forEach(resource -> assertThat(model.hasCounter(resource))
+                        .as("%s: model: %s has a counter", where, resource)
+                        .isEqualTo(control.hexists(meta(resource), "c")));
         return answers;
     }
 
@@ -116,6 +154,7 @@ final class ModelAndRedis implements AutoCloseable {
     /** Advances the clocks. A negative time sets them back. */
     void age(long millis) {
         agedMillis += millis;
+        control.eval(AGE_LEDGER, List.of(LEDGER), List.of(Long.toString(millis)));
         for (Resource resource : RESOURCES) {
             control.eval(AGE, List.of(own(resource), meta(resource)), List.of(Long.toString(millis)));
         }
@@ -130,6 +169,26 @@ final class ModelAndRedis implements AutoCloseable {
     void deleteAll(Resource resource) {
         control.del(own(resource), meta(resource));
         model.deleteAll(resource);
+    }
+
+    /** The server has evicted before, so a check seals it. */
+    void seal() {
+        model.ledger().seal(session.check().clock().nodeMillis() + agedMillis);
+    }
+
+    void evictFingerprint() {
+        control.del(CONFIG);
+        model.ledger().breakSeal();
+    }
+
+    void evictLedger() {
+        control.del(LEDGER);
+        model.ledger().delete();
+    }
+
+    void deleteMeta(Resource resource) {
+        control.del(meta(resource));
+        model.evict(resource, 2);
     }
 
     void takeBy(String member, Resource resource, long ttlMillis) {

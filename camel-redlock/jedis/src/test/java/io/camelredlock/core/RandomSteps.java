@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,14 +44,69 @@ final class RandomSteps {
         this.random = random;
     }
 
+    /** An unreleased end must outlast the loss of its hash, and later releases. Chance hardly ever finds these steps. */
+    void keepUnreleasedEnd(String where) {
+        Resource name = LOCKS.get(0);
+        BiConsumer<Verb, Integer> step =
+                (verb, client) -> ask(command(verb, List.of(name), List.of(TOKENS.get(client))), where);
+        both.seal();
+        List<Command> first =
+                List.of(new Command(Verb.ACQUIRE, List.of(name), TOKENS.subList(0, 1), 5_000, List.of(0L), "renewer"));
+        ask(extensions(first, ask(first, false, where), 0, 45_000), true, where);
+        both.deleteAll(name);
+        step.accept(Verb.ACQUIRE, 1);
+        both.deleteMeta(name);
+        step.accept(Verb.EXTEND, 1);
+        both.evictLedger();
+        for (int round = 0; round < 2; round++) {
+            step.accept(Verb.RELEASE, 1);
+            both.age(2 * CLOCK_STEP_MILLIS + 10);
+            step.accept(Verb.ACQUIRE, 1);
+        }
+    }
+
     /** Applies one step to both servers and compares their answers. */
     void next(String where) {
-        switch (random.nextInt(28)) {
+        switch (random.nextInt(31)) {
+            case 29, 30 -> useNewName(where);
+            case 28 -> changeSeal();
             case 0, 1, 2, 3, 4, 5, 6, 7 -> fault();
             case 8, 9 -> handOver(where);
             case 10, 11 -> renew(where);
             case 12, 13, 14, 15 -> batch(where);
             default -> ask(command(verb()), where);
+        }
+    }
+
+    /** Other steps soon leave an unreleased grant on each name. Here three clients take a name without one, and it loses keys in between. */
+    private void useNewName(String where) {
+        Resource name = LOCKS.get(random.nextInt(LOCKS.size()));
+        both.deleteAll(name);
+        both.evictLedger();
+        if (random.nextBoolean()) {
+            both.seal();
+        }
+        for (Token token : TOKENS) {
+            for (Verb verb : List.of(Verb.ACQUIRE, Verb.EXTEND, Verb.RELEASE)) {
+                if (verb == Verb.ACQUIRE || random.nextInt(3) < (verb == Verb.EXTEND ? 1 : 2)) {
+                    ask(command(verb, List.of(name), List.of(token)), where);
+                }
+                switch (random.nextInt(10)) {
+                    case 0 -> both.delete(name);
+                    case 1, 2 -> both.deleteMeta(name);
+                    case 3 -> both.age(2 * CLOCK_STEP_MILLIS + 10);
+                    default -> {}
+                }
+            }
+        }
+    }
+
+    private void changeSeal() {
+        switch (random.nextInt(6)) {
+            case 0 -> both.evictLedger();
+            case 1 -> both.evictFingerprint();
+            case 2, 3 -> both.age(2 * CLOCK_STEP_MILLIS + 10); // long enough to expire hashes and to sweep entries
+            default -> both.seal();
         }
     }
 

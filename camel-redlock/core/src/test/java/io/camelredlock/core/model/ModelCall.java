@@ -13,18 +13,20 @@ final class ModelCall {
 
     private ModelCall() {}
 
-    static Answer execute(Call call, long padMillis, ModelServer server) {
+    static Answer execute(Call call, long padMillis, ModelServer server, boolean isEarlierRelease) {
         Command asked = call.command();
         boolean skips = call.isRenewal()
                 && asked.resources().stream()
                         .noneMatch(resource -> server.lastHolder(resource).isEmpty());
-        Answer answer = server.execute(new Command(
-                asked.verb(),
-                asked.resources(),
-                asked.tokens(),
-                asked.ttlMillis() + padMillis,
-                skips ? List.of() : asked.fences(),
-                asked.member()));
+        Answer answer = server.execute(
+                new Command(
+                        asked.verb(),
+                        asked.resources(),
+                        asked.tokens(),
+                        asked.ttlMillis() + padMillis,
+                        skips ? List.of() : asked.fences(),
+                        asked.member()),
+                isEarlierRelease);
         if (call.endsTerm() && answer.outcome() == Outcome.OK) {
             asked.resources().forEach(server::forgetUnreleased);
         }

@@ -14,6 +14,15 @@ public abstract class ModelKeys {
     /** The time on the server's clock. */
     public abstract long nowMillis();
 
+    public ModelLedger ledger() {
+        return store().ledger();
+    }
+
+    public boolean hasCounter(Resource resource) {
+        store().expireMeta(resource, nowMillis());
+        return store().hasCounter(resource);
+    }
+
     /** Another client, one of another library maybe, takes the resource. */
     public void takeBy(String member, Resource resource, Duration ttl) {
         long end = nowMillis() + ttl.toMillis();

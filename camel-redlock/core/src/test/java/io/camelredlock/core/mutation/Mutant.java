@@ -46,7 +46,7 @@ enum Mutant {
             "ClockSteps", "quietUntil = Math.max(quietUntil, at + windowNanos + reachNanos);", "", "GUARDED"),
     VANISHED_KEYS_IGNORED(
             "NodeHistory",
-            "if (shown.vanished()) {",
+            "if (shown.vanished() && !listsAllHolders(shown)) {",
             "if (false) {",
             "WaitLengthTest#vanishedKeyDelaysOtherNamesForTheRestOfTheLongestHold"),
     VANISHED_KEYS_FORGOTTEN_BY_RELEASE(

@@ -52,7 +52,13 @@ public enum Extra {
     /** The lock gets a new name every two seconds, and in the first half the nodes keep their data and clocks. */
     NEW_NAMES,
     /** Only a minority of the nodes fails and no process pauses, so that no takeover wait has an excuse. */
-    HEALTHY_MAJORITY;
+    HEALTHY_MAJORITY,
+    /** The nodes evict other keys all the time, and seldom lose data in another way. It includes {@link #EVICTIONS}. */
+    CACHE,
+    /** Clocks step, but the nodes keep their ledgers, so that a falling token has no excuse. */
+    KEPT_LEDGERS,
+    /** A third of the processes run the scripts of release 0.5.0. */
+    EARLIER_SCRIPTS;
 
     private static final int ONE_IN = 8;
 
@@ -77,7 +83,8 @@ public enum Extra {
         SplittableRandom random = new SplittableRandom(31 * seed);
         Set<Extra> drawn = EnumSet.noneOf(Extra.class);
         for (Extra extra : values()) {
-            if (random.nextInt(RARE.contains(extra) || extra == HEALTHY_MAJORITY ? 2 * ONE_IN : ONE_IN) == 0) {
+            if (random.nextInt(RARE.contains(extra) || extra.compareTo(HEALTHY_MAJORITY) >= 0 ? 2 * ONE_IN : ONE_IN)
+                    == 0) {
                 drawn.add(extra);
             }
         }

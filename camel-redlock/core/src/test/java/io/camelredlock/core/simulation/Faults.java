@@ -95,6 +95,10 @@ final class Faults {
             return;
         }
         ModelServer server = servers.get(random.nextInt(world.faultyNodes()));
+        if (mayLoseData() && world.extras().contains(Extra.CACHE)) {
+            servers.forEach(each -> each.evict(world.lock(), 0));
+            figures.count(Figure.KEY_EVICTED);
+        }
         if (mayLoseData() && random.nextInt(5) == 0) {
             data(server);
         } else {
@@ -154,10 +158,15 @@ final class Faults {
             steps.any(server);
             return;
         }
-        if (world.extras().contains(Extra.EVICTIONS) && random.nextBoolean()) {
+        if (world.extras().contains(Extra.EVICTIONS)
+                && (world.extras().contains(Extra.CACHE) ? random.nextInt(8) > 0 : random.nextBoolean())) {
             evict(server);
-            return;
+        } else if (!world.extras().contains(Extra.KEPT_LEDGERS)) {
+            loseData(server);
         }
+    }
+
+    private void loseData(ModelServer server) {
         if (world.extras().contains(Extra.UNUSED_SERVERS)
                 && !world.extras().contains(Extra.EVICTIONS)
                 && random.nextInt(4) == 0) {
@@ -184,7 +193,24 @@ final class Faults {
     }
 
     private void evict(ModelServer server) {
-        server.evict(target(), random.nextBoolean() ? ModelServer.KEY_AND_HASH : random.nextInt(16));
+        int any = random.nextInt(
+                world.extras().contains(Extra.KEPT_LEDGERS) ? ModelServer.LEDGER : 2 * ModelServer.LEDGER);
+        int keys =
+                switch (random.nextInt(4)) {
+                    case 0 -> any;
+                    case 1 -> Integer.lowestOneBit(any);
+                    default -> ModelServer.KEY_AND_HASH;
+                };
+        boolean hitsOther = world.extras().contains(Extra.SEVERAL_RESOURCES) && random.nextBoolean();
+        Resource resource = hitsOther ? LockUser.OTHER_LOCK : target();
+        figures.add(
+                Figure.LISTED_LOCK_EVICTED,
+                server.isHeld(resource)
+                                && keys == ModelServer.KEY_AND_HASH
+                                && server.ledger().sinceMillis() != 0
+                        ? 1
+                        : 0);
+        server.evict(resource, keys);
         figures.count(Figure.KEY_EVICTED);
         if (scope.takeover() == Takeover.ROLL_CALL && random.nextBoolean()) {
             server.evictRoll();

@@ -57,6 +57,8 @@ public final class Figures {
         CLIENT_MISINFORMED,
         NODE_UNUSED,
         KEY_EVICTED,
+        /** A sealed node evicted both keys of a lock that was held. */
+        LISTED_LOCK_EVICTED,
         STATISTICS_RESET,
         NODE_RESTARTED_EMPTY,
         NODE_RESTARTED,

@@ -108,10 +108,11 @@ final class Recovery {
 
     /** A key whose hash was evicted looks like another library's, so no script cuts it after the clock was set back (S-T4). */
     private void evictOrphan(ModelServer server) {
-        Resource lock = world.lock();
-        if (server.lastHolder(lock).isEmpty()
-                && server.timeLeft(lock).orElse(Duration.ZERO).toNanos() > longestNanos) {
-            server.evict(lock, ModelServer.KEY_AND_HASH);
+        for (Resource lock : List.of(world.lock(), LockUser.OTHER_LOCK)) {
+            if (server.lastHolder(lock).isEmpty()
+                    && server.timeLeft(lock).orElse(Duration.ZERO).toNanos() > longestNanos) {
+                server.evict(lock, ModelServer.KEY_AND_HASH);
+            }
         }
     }
 

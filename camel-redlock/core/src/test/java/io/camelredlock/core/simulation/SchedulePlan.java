@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Set<Extra> extras) {
 
+    private static final Set<Extra> LOSE_FLOORS =
+            EnumSet.of(Extra.SENTINEL, Extra.CLUSTER, Extra.ADDRESS, Extra.DOUBLE_FAULTS, Extra.EARLIER_SCRIPTS);
+
     /** The plan with the faults that the mode tolerates. {@code extras} lists names; if it is empty, the seed draws them. */
     static SchedulePlan of(long seed, Takeover takeover, String extras) {
         Set<Extra> chosen = extras.isEmpty() ? Extra.draw(seed) : Extra.parse(extras);
@@ -37,6 +40,12 @@ public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Se
             if (takeover == Takeover.CONFIRMED || new SplittableRandom(19 * seed).nextInt(4) == 0) {
                 chosen.add(Extra.ELECTION);
             }
+        }
+        if (chosen.contains(Extra.CACHE)) {
+            chosen.add(Extra.EVICTIONS);
+        }
+        if (!Collections.disjoint(chosen, LOSE_FLOORS)) {
+            chosen.remove(Extra.KEPT_LEDGERS);
         }
         return new SchedulePlan(seed, takeover, takeover != Takeover.CLASSIC, chosen);
     }

@@ -7,6 +7,7 @@ import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelGroup;
+import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.Routes;
 import io.camelredlock.core.model.VirtualTime;
@@ -96,8 +97,13 @@ final class Simulation {
         options = builder.build();
         topology = plan.topology();
         servers = drawServers(extras);
-        clocksStep = random.nextBoolean() && plan.mayStepClocks();
-        referee = new Referee(time, figures, !clocksStep, takeover == Takeover.CLASSIC, ttl.toNanos());
+        clocksStep = (random.nextBoolean() || plan.risks(Extra.KEPT_LEDGERS)) && plan.mayStepClocks();
+        referee = new Referee(
+                time,
+                figures,
+                !clocksStep || plan.risks(Extra.KEPT_LEDGERS),
+                takeover == Takeover.CLASSIC,
+                ttl.toNanos());
         servers.forEach(referee::watch);
         if (!nodesForget) {
             referee.believe(servers);
@@ -146,10 +152,8 @@ final class Simulation {
     private Result run() {
         figures.count(Figure.SCHEDULES);
         time.afterEach(referee::look);
-        servers.forEach(server -> server.longest(options.maxTtl()));
-        if (plan.takeover() == Takeover.MARKER) {
-            servers.forEach(ModelServer::hideRestarts);
-        }
+
+        prepareServers();
         extraFaults.begin(clocksStep);
         if (topology != null && !topology.failsOver()) {
             servers.forEach(ModelServer::flush);
@@ -185,6 +189,20 @@ final class Simulation {
         replicated.begin(plan.takeover());
         if (plan.keepsTerms()) {
             beginConfirmed(replicated.groups().get(0));
+        }
+    }
+
+    /** A minute would outlast the schedule. Only earlier releases need a released hash at all, so without them it often goes at once. */
+    private void prepareServers() {
+        SplittableRandom own = new SplittableRandom(23 * plan.seed());
+        boolean keepsHashes = plan.extras().contains(Extra.EARLIER_SCRIPTS) || own.nextBoolean();
+        boolean hasOnePage = own.nextBoolean();
+        for (ModelServer server : servers) {
+            server.longest(options.maxTtl());
+            server.keepRecords(keepsHashes ? options.maxTtl().multipliedBy(3) : Duration.ZERO, hasOnePage);
+            if (plan.takeover() == Takeover.MARKER && !plan.risks(Extra.CACHE)) {
+                server.hideRestarts();
+            }
         }
     }
 
@@ -316,6 +334,9 @@ final class Simulation {
     }
 
     private void connect(SimulatedClient client, RedlockOptions own) {
+        if (plan.extras().contains(Extra.EARLIER_SCRIPTS) && extraRandom.nextInt(3) == 0) {
+            client.links().forEach(ModelNode::runEarlierRelease);
+        }
         if (plan.risks(Extra.EVICTIONS)) {
             client.links().forEach(routes::checkEvictions);
         }

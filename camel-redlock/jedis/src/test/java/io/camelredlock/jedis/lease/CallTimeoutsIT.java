@@ -202,9 +202,9 @@ final class CallTimeoutsIT {
         assertThat(refusals(some).max()).hasValue(retries + 1L);
     }
 
-    /** A refusal reads the expiry of the holder's key and of the fingerprint. */
+    /** A refusal reads the meta hash once and the ledger twice. */
     private static LongStream refusals(List<RedisNode> nodes) {
-        return nodes.stream().mapToLong(node -> node.calls("pttl") / 2);
+        return nodes.stream().mapToLong(node -> node.calls("hmget") / 3);
     }
 
     @Test

@@ -113,11 +113,11 @@ final class CrashIT {
     void aKilledHolderLeavesOnlyExpiringKeys(RedisNodes nodes) {
         for (int kill = 0; kill < (Engines.LONG ? 500 : 3); kill++) {
             lines.clear();
-            long before = nodes.get(0).calls("evalsha");
+            long before = nodes.get(0).calls("hmget");
             try (JvmProcess killed = member(nodes.addresses(), "warn").start()) {
                 killed.send("toil");
                 awaitLine("toils"::equals);
-                Engines.await().until(() -> nodes.get(0).calls("evalsha") > before);
+                Engines.await().until(() -> nodes.get(0).calls("hmget") > before);
                 nodes.forEach(node ->
                         Engines.await().until(() -> !node.keys("*redlock:*").isEmpty()));
                 Engines.pass(Duration.ofMillis(kill * 7 % 50));

@@ -106,9 +106,9 @@ final class ExtensionFaultsIT {
         Engines.awaitWhole(nodes, next, Duration.ofSeconds(10)); // a quorum was enough for the answer
         long start = System.nanoTime();
         List<String> values = values(nodes);
-        long before = scriptCalls(nodes);
+        long before = hashReads(nodes);
         links.heal();
-        Engines.await().until(() -> scriptCalls(nodes) > before);
+        Engines.await().until(() -> hashReads(nodes) > before);
 
         Engines.await().during(Duration.ofMillis(300)).until(() -> values(nodes).equals(values));
         for (RedisNode node : nodes) {
@@ -124,8 +124,9 @@ final class ExtensionFaultsIT {
         return nodes.stream().map(node -> node.get(KEY).orElse("none")).toList();
     }
 
-    private static long scriptCalls(RedisNodes nodes) {
-        return nodes.stream().mapToLong(node -> node.calls("evalsha")).sum();
+    /** Counts what only the scripts of locks do, and no periodic check. */
+    private static long hashReads(RedisNodes nodes) {
+        return nodes.stream().mapToLong(node -> node.calls("hmget")).sum();
     }
 
     @Test

@@ -113,8 +113,8 @@ final class ManyClientsIT {
                     "local n = 0; for _, k in ipairs(redis.call('KEYS', '*')) do"
                             + " if redis.call('PTTL', k) == -1 then n = n + 1 end end; return n",
                     "0");
-            assertThat(eternal).as("keys without expiry: the data marker").isEqualTo(1L);
-            assertThat(node.keys().size()).as("and the node's own keys").isBetween(2001, 2004);
+            assertThat(eternal).as("keys without expiry: marker and ledger").isEqualTo(2L);
+            assertThat(node.keys().size()).as("and the node's own keys").isBetween(2002, 2005);
         }
     }
 

@@ -205,6 +205,7 @@ class AddressScheduleTest {
         evictHeldLock(scene);
         scene.join();
         scene.pass(3_000);
+        scene.server().ledger().breakSeal(); // Only the note dates the eviction now.
 
         takesOver(scene, scene.waiter(), 1_100);
     }

@@ -177,8 +177,8 @@ class RoutedMutantsTest extends MutationTesting {
             new Mutation(
                     "S-T6 a step ages an eviction",
                     "NodeHistory",
-                    "GrantTrust trust = clock.judge(evictedMillis",
-                    "GrantTrust trust = shown.clock().nodeMillis() > evictedMillis + longestMillis ? GrantTrust.CLEAN : clock.judge(evictedMillis",
+                    "GrantTrust trust = clock.judge(unlistedMillis",
+                    "GrantTrust trust = shown.clock().nodeMillis() > unlistedMillis + longestMillis ? GrantTrust.CLEAN : clock.judge(unlistedMillis",
                     "AddressScheduleTest#clockStepDoesNotAgeAnEviction"),
             new Mutation(
                     "S-T6 an evicting policy is never clean",
@@ -371,7 +371,7 @@ class RoutedMutantsTest extends MutationTesting {
 
     @Override
     protected Stream<Mutation> mutations() {
-        return Stream.of(REPLICATED, EVICTING_OR_UNUSED, KEPT_TERMS, RollCallMutants.ALL)
+        return Stream.of(REPLICATED, EVICTING_OR_UNUSED, KEPT_TERMS, RollCallMutants.ALL, LedgerMutants.ALL)
                 .flatMap(List::stream);
     }
 }

@@ -54,15 +54,16 @@ public final class TakeoverDelays {
             return new TakeoverDelay(
                     TakeoverCause.STRICT, left, true, "The option takeover is strict" + cost(true, left) + remedy());
         }
-        boolean everyLock = worst.kind() == GrantTrust.Kind.UNCLEAN || !concernsUnreleasedLocks(cause);
+        boolean everyLock = worst.kind() == GrantTrust.Kind.UNCLEAN || !concernsUnreleasedLocks(cause, worst.reason());
         String message = nodes(grants, worst.reason()) + ": " + worst.reason() + cost(everyLock, left);
         // A freed lock waits for the rest of its own lease. No maxTtl can bring another wait below the ttl.
         boolean hasRemedy = everyLock || (cause != TakeoverCause.FORCED_RELEASE && left.compareTo(options.ttl()) > 0);
         return new TakeoverDelay(cause, left, everyLock, hasRemedy ? message + remedy() : message);
     }
 
-    private static boolean concernsUnreleasedLocks(TakeoverCause cause) {
-        return cause == TakeoverCause.CLOCK_STEP
+    private static boolean concernsUnreleasedLocks(TakeoverCause cause, String reason) {
+        return reason.equals(NodeHistory.LOCK_EVICTED)
+                || cause == TakeoverCause.CLOCK_STEP
                 || cause == TakeoverCause.PAUSE
                 || cause == TakeoverCause.FORCED_RELEASE;
     }

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import redis.clients.jedis.CommandArguments;
 
 /**
  * Collects what {@link AddressHistory} needs to judge the master that one connection has reached by a plain address (S-D4, S-T7).
@@ -69,7 +68,7 @@ final class NewMasterCheck {
     }
 
     /** The call that reads the marker. The first one also dates the marker of an unused server, if that is safe. */
-    CommandArguments readMarker() {
+    MaintenanceCalls.MarkerCall readMarker() {
         String marker = markerIfUnused;
         markerIfUnused = "";
         return marker.isEmpty() ? scripts.readMarker() : scripts.markIfUnused(marker);

@@ -12,7 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Sorts the commands of one write into as few script calls as the order of each lock allows (S-C1). */
-final class CallGroups {
+public final class CallGroups {
 
     /** A node serves no other client while a script runs; this many commands take it less than a millisecond. */
     static final int LARGEST = 100;
@@ -20,7 +20,7 @@ final class CallGroups {
     private CallGroups() {}
 
     /** Each item joins the first group that it can share and that follows all earlier commands for its resources. */
-    static <T> List<List<T>> of(List<T> items, Function<T, Call> callOf, BiPredicate<Call, Call> canShare) {
+    public static <T> List<List<T>> of(List<T> items, Function<T, Call> callOf, BiPredicate<Call, Call> canShare) {
         if (items.size() == 1) {
             return List.of(items);
         }

@@ -15,6 +15,7 @@ import io.camelredlock.jedis.internal.data.PeerSettings;
 import io.camelredlock.jedis.internal.script.Keys;
 import io.camelredlock.jedis.internal.script.ScriptCalls;
 import io.camelredlock.jedis.internal.topology.MasterLocator;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -93,6 +94,7 @@ public final class JedisNode implements Node {
             return Optional.of(
                     Answer.failed("stalled: no answer for " + TimeUnit.NANOSECONDS.toMillis(silentNanos) + " ms"));
         }
+        health.evictions().submitted(call.command());
         return shared.submit(call, queue);
     }
 
@@ -130,9 +132,17 @@ public final class JedisNode implements Node {
 
     @Override
     public String remark() {
-        return Stream.of(locator.remark(), peers.differences())
+        return Stream.of(
+                        locator.remark(),
+                        peers.differences(),
+                        health.evictions().remark())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
+    }
+
+    @Override
+    public Duration failOverLag() {
+        return locator.failOverLag();
     }
 
     @Override

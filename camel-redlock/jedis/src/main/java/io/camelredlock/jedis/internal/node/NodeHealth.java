@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells operators what is wrong with a node, and tracks whether its server grants locks. After a refusal only a grant proves recovery,
  * because a server that is out of memory still answers releases. The node's thread therefore acquires and releases a trial lock.
- * Confined to that thread, except for {@link #refusal} and the methods that only log.
+ * Confined to that thread, except for {@link #refusal}, {@link #evictions} and the methods that only log.
  */
 final class NodeHealth {
 
@@ -28,6 +28,7 @@ final class NodeHealth {
 
     private final ProblemLog log;
     private final NodeSettings settings;
+    private final EvictionWarnings evictions;
     private final SecureRandom random = new SecureRandom();
     private volatile @Nullable String refusal;
     private Space space = Space.LOCK;
@@ -38,6 +39,11 @@ final class NodeHealth {
     NodeHealth(ProblemLog log, NodeSettings settings) {
         this.log = log;
         this.settings = settings;
+        this.evictions = new EvictionWarnings(log, settings.engine().longestMaxTtl());
+    }
+
+    EvictionWarnings evictions() {
+        return evictions;
     }
 
     /** Why the server grants no locks, although it is connected. */

@@ -15,7 +15,7 @@ public final class AcceptedFingerprints {
     private final NodeSettings settings;
     private volatile Rawable argument;
 
-    AcceptedFingerprints(NodeSettings settings) {
+    public AcceptedFingerprints(NodeSettings settings) {
         this.settings = settings;
         this.argument = encode(false);
     }

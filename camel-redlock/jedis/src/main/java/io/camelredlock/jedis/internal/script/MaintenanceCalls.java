@@ -3,8 +3,8 @@ package io.camelredlock.jedis.internal.script;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.camelredlock.jedis.internal.connection.RedisCommand;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /** Builds the calls of the scripts that maintain the node's own keys. No command of the engine triggers them. Immutable. */
@@ -19,32 +19,46 @@ public final class MaintenanceCalls {
         this.keys = keys;
     }
 
-    /** Reads the marker, the epoch and the eviction note. */
-    public CommandArguments readMarker() {
-        return call(Scripts.MARKER, keys.marker(), keys.epoch(), keys.evictions());
+    /** A call of {@code marker.lua}, with its arguments from the second on. */
+    public record MarkerCall(Scripts.Script script, List<String> changes) {}
+
+    /** Reads the marker, the epoch, the eviction note and the seal. */
+    public MarkerCall readMarker() {
+        return new MarkerCall(Scripts.MARKER, List.of());
     }
 
     /** Writes this marker, dated from the server's start, if the server has never granted a lock. Then reads. */
-    public CommandArguments markIfUnused(String marker) {
-        return call(UNUSED, keys.marker(), keys.epoch(), keys.evictions()).addObjects("", "", "", "", marker);
+    public MarkerCall markIfUnused(String marker) {
+        return new MarkerCall(UNUSED, List.of("", "", "", "", marker));
     }
 
     /** Reads the traces of the last member that used the node. */
     public CommandArguments readLastUse() {
-        return call(IDLE, keys.clients(), keys.config());
+        return call(IDLE, keys.clients(), keys.config(), keys.ledger());
     }
 
     /** Replaces the marker if it is still {@code expected}, and with it the epoch unless that is empty. Then reads. */
-    public CommandArguments replaceMarker(String expected, String next, String epoch) {
-        return readMarker()
-                .add((expected.isEmpty() ? "-" : expected).getBytes(ISO_8859_1))
-                .add(next)
-                .add(epoch);
+    public MarkerCall replaceMarker(String expected, String next, String epoch) {
+        return new MarkerCall(Scripts.MARKER, List.of(expected.isEmpty() ? "-" : expected, next, epoch));
     }
 
     /** Writes the eviction note, to which the node adds its time. Then reads. */
-    public CommandArguments noteEvictions(String note) {
-        return readMarker().add("").add("").add("").add(note);
+    public MarkerCall noteEvictions(String note) {
+        return new MarkerCall(Scripts.MARKER, List.of("", "", "", note));
+    }
+
+    /** With fingerprints, the call also seals the node (S-G3). */
+    public CommandArguments encode(MarkerCall call, boolean byHash, @Nullable AcceptedFingerprints sealed) {
+        CommandArguments arguments = withKeys(
+                        call.script().call(byHash),
+                        keys.marker(),
+                        keys.epoch(),
+                        keys.evictions(),
+                        keys.config(),
+                        keys.ledger())
+                .add(sealed == null ? Argument.recurring("") : sealed.argument());
+        call.changes().forEach(change -> arguments.add(change.getBytes(ISO_8859_1)));
+        return arguments;
     }
 
     /** Records this client's settings and reads those of all clients. */
@@ -55,8 +69,11 @@ public final class MaintenanceCalls {
     }
 
     private static CommandArguments call(Scripts.Script script, String... names) {
-        CommandArguments arguments =
-                new CommandArguments(RedisCommand.EVAL).add(script.text()).add(Integer.toString(names.length));
+        return withKeys(script.call(false), names);
+    }
+
+    private static CommandArguments withKeys(CommandArguments arguments, String... names) {
+        arguments.add(Integer.toString(names.length));
         for (String name : names) {
             arguments.add(name);
         }

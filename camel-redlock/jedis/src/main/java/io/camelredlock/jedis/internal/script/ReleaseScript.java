@@ -3,20 +3,31 @@ package io.camelredlock.jedis.internal.script;
 
 import io.camelredlock.core.Call;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Deletes the keys of a lease, or those of a failed attempt, for which it notifies nobody. */
 final class ReleaseScript extends VerbScript {
 
+    /** Earlier releases read no floor. Their tokens rest on the clock once the hash is gone (S-G2). */
+    private static final long SHORTEST_KEEP_MILLIS = 60_000;
+
     ReleaseScript() {
-        super(Reads.NOTHING, "release");
+        super(Reads.LEDGER, "release");
     }
 
     @Override
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
-        return List.of(
+        List<Object> arguments = new ArrayList<>(List.of(
                 flag(engine.notifications() && calls.get(0).command().verb() == Verb.RELEASE),
-                flag(calls.get(0).endsTerm()));
+                flag(calls.get(0).endsTerm())));
+        long keepMillis =
+                Math.max(SHORTEST_KEEP_MILLIS, 3 * engine.longestMaxTtl().toMillis());
+        for (Resource resource : calls.get(0).command().resources()) {
+            arguments.add(resource.space() == Resource.Space.LEADERSHIP ? 0 : keepMillis);
+        }
+        return arguments;
     }
 }

@@ -16,12 +16,12 @@ abstract class VerbScript {
 
     /** The keys that a script reads besides those of its resources. Each includes the ones before it. */
     enum Reads {
-        NOTHING,
+        LEDGER,
         CONFIG,
         MARKER
     }
 
-    /** The meta hash of a lock outlives its last grant by seven days (S-F5). The eighth lets scripts renew it rarely. */
+    /** The meta hash of a lock outlives an unreleased grant by seven days (S-F5). The eighth lets scripts renew it rarely. */
     private static final long KEEP_MILLIS = Duration.ofDays(8).toMillis();
 
     /** Most keys of work are used once, so their hashes outlive a grant by only one hour (S-W6). Extensions renew them hourly. */

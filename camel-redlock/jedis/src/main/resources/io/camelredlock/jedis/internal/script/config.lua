@@ -46,20 +46,25 @@ end
 
 -- Keeps our fingerprint alive. One that we only accept expires after the last member that uses it. With mixed ttls, no lease outlasts
 -- the fingerprint or its maxTtl, so the node refuses every member that would not wait for that lease.
-local function serve(config, stored, longest)
-  if not config then
+local function serve(config, stored, left, longest, sealedIn)
+  local own = ownMaxTtl == '' and longest or ownMaxTtl + 0
+  if stored == ours and left >= 2 * own then
     return
   end
-  local own, maxTtl, left = tonumber(ownMaxTtl) or longest, mixed(stored), call('PTTL', config)
+  local maxTtl = mixed(stored)
   local isTooShort = maxTtl and math.min(maxTtl, left) < own
   -- An idle member with a fixed maxTtl may need a longer fingerprint, unless members that mix ttls have had it to themselves.
   local isLeftOver = isTooShort and maxTtl > own and redis.pcall('GET', beside(config, 'mixed')) == stored
-  if not stored or isLeftOver or isTooShort and mayReplace(config) or stored == ours and left < 2 * own then
+  local writesOurs = not stored or isLeftOver or isTooShort and mayReplace(config) or stored == ours
+  if sealedIn and (writesOurs or isTooShort) then
+    call('SET', config, writesOurs and ours or stored)
+    call('HSET', sealedIn, 'until', text(now + 3 * own))
+  elseif writesOurs then
     call('SET', config, ours, 'PX', 3 * own)
-    if mayReplace(config) then
-      redis.pcall('SET', beside(config, 'mixed'), ours, 'PX', 3600000)
-    end
   elseif isTooShort then
     call('PEXPIRE', config, 3 * own)
+  end
+  if writesOurs and mayReplace(config) then
+    redis.pcall('SET', beside(config, 'mixed'), ours, 'PX', 3600000)
   end
 end

@@ -7,9 +7,11 @@
 --include batch
 
 local longest = ARGV[2] + 0
-local config, found = KEYS[count * keysEach + 1], marker(KEYS[count * keysEach + 2])
-local theirs = config and call('GET', config)
-local head = string.format(' %.0f %s 0 ', now, found)
-if not isServed(config, theirs) then
+local config, ledger, found = KEYS[count * keysEach + 1], KEYS[count * keysEach + 2], marker(KEYS[count * keysEach + 3])
+
+--include seal
+
+local head = ' ' .. nowText .. (since and '/' .. since or '') .. ' ' .. found .. ' 0 '
+if theirs ~= ours and not isServed(config, theirs) then
   return 'CONFIG' .. head .. theirs
 end

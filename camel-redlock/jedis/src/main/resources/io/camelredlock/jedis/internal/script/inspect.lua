@@ -3,6 +3,7 @@
 -- Lines  OK | HELD counter grant ms-left member
 
 --include head
+--include page
 
 return 'OK' .. head .. each(function()
   --include lease

@@ -1,4 +1,4 @@
--- Reads the resources of the present command. It needs head.lua, and stands inside the function that runs one command.
+-- Reads the resources of the present command. It needs head.lua and page.lua, and stands inside the function that runs one command.
 --
 -- A command reads all its keys before it writes, so that a key of a foreign type fails it before it has changed anything.
 
@@ -10,10 +10,16 @@ for j = 1, size do
     counter = meta[1], ends = tonumber(meta[2] or 0) or 0, unreleased = tonumber(meta[3] or 0) or 0,
     forcedEnd = tonumber(meta[4] or 0), hasCrowd = meta[5]
   }
-end
-
-local function text(number)
-  return string.format('%.0f', number)
+  if hasMeta then
+    local _, floor, entries, id = readPage(j)
+    metas[j].floor = floor
+    if id and not meta[1] then -- S-G5: Redis may have evicted the hash
+      for token, ended in string.gmatch(entries, id .. '([^:]+):(%d+)') do
+        local field = values[j] and token ~= values[j] and 'unreleased' or 'ends'
+        metas[j][field], metas[j].isRestored = math.max(metas[j][field], ended + 0), true
+      end
+    end
+  end
 end
 
 -- S-T3: whether a missing grant should still exist, unless an operator removed it. The clock for expiry may lag by 2 ms.

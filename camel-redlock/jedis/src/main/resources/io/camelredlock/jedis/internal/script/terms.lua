@@ -3,13 +3,14 @@
 -- Shared  7 ttl, ms  8 member; then for each resource how long its meta hash outlives the grant, ms (0: for ever)
 -- Each    for each resource a number (the proposal for its fencing token, or the floor of its counter); then the token
 -- Lines   OK counter..., which a command may omit if the counters equal its numbers and no resource has a v |
---         COUNTER position-of-the-resource
+--         COUNTER position-of-the-resource | FLOOR position-of-the-resource
 
 --include head
+--include page
 
 local HOUR = 3600000
-local ttl = padded(ARGV[7], theirs)
-local ends = string.format('%.0f', now + ttl)
+local ttl = theirs == ours and ARGV[7] or padded(ARGV[7], theirs)
+local ends = text(now + ttl)
 local isConfigRenewed = false
 
 -- The number for resource j of the present command, and how many numbers come before its token. extend.lua replaces both.
@@ -19,8 +20,11 @@ local function number(j)
 end
 
 local function renewConfig()
-  if not isConfigRenewed then
-    serve(config, theirs, longest)
+  if config and not isConfigRenewed then
+    if since and not hasMeta then -- this member lists no grants
+      call('HDEL', ledger, 'since')
+    end
+    serve(config, theirs, configLeft, longest, hasMeta and since and ledger)
     isConfigRenewed = true
   end
 end
@@ -38,5 +42,28 @@ local function minted(counter, proposal)
   if wanted > counter and wanted >= lowest and wanted <= highest then
     return proposal
   end
-  return string.format('%.0f', math.max(counter + 1, math.min(math.max(wanted, lowest), highest)))
+  return text(math.max(counter + 1, math.min(math.max(wanted, lowest), highest)))
+end
+
+-- S-G6: drops the entries that ended long ago. A step of the clock can make a living holder's look so, and since then covers it.
+local function swept(entries)
+  local latest
+  local kept = string.gsub(entries, '( [^:]+:)(%d+)', function(grant, ended)
+    if now - ended > 3 * longest then
+      latest = math.max(latest or since + 1, ended + 0)
+      return ''
+    end
+    return ended - now > 2 * longest and grant .. text(now + longest) -- the clock was set back
+  end)
+  if latest then
+    since = text(latest)
+    call('HSET', ledger, 'since', since)
+    head = string.gsub(head, '/%d+', '/' .. since, 1)
+  end
+  return kept
+end
+
+-- The commands run first, because they may change the head.
+local function reply(lines)
+  return 'OK' .. head .. lines
 end

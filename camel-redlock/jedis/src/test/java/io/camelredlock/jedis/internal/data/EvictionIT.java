@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Answer;
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Outcome;
@@ -18,6 +19,7 @@ import io.camelredlock.jedis.fixture.PassiveSession;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,25 @@ final class EvictionIT {
             assertThat(before.neverClean()).isEmpty();
             assertThat(before.evictedMillis()).isZero();
             assertThat(after.evictedMillis()).isEqualTo(after.clock().nodeMillis());
+        }
+    }
+
+    @Test
+    void logAndHealthWarnWhileLocksWaitAndWhenMarksAreInUse() {
+        try (CapturedLog log = new CapturedLog()) {
+            Redlock engine = engines.connected(nodes, TTL);
+            Callable<String> remark = () -> engine.nodes().get(0).remark();
+            evictAll();
+            assertThat(Engines.await().until(remark, text -> text.contains("locks that need its vote wait")))
+                    .doesNotContain("ticks");
+
+            engine.marks("orders", Duration.ofHours(1)).write("1", 0);
+            redis.command("HSET", "redlock-node:ledger", "since", "1");
+
+            Engines.await().until(remark, text -> text.contains("ticks") && !text.contains("wait"));
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("WARN") && line.contains("Redis evicts keys"))
+                    .hasSize(2);
         }
     }
 

@@ -103,7 +103,7 @@ class EvidenceIT extends SingleNodeFixture {
         redis.command("DEL", KEY);
         ask(shorter);
 
-        assertThat(meta("v")).isEqualTo(first);
+        assertThat(Long.valueOf(meta("v"))).isEqualTo(Long.valueOf(first));
     }
 
     @Test

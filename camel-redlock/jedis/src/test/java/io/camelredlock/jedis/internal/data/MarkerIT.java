@@ -134,8 +134,10 @@ class MarkerIT extends SingleNodeFixture {
         conversation.close(); // it would write a marker too
         redis.command("DEL", MARKER);
 
-        String first = answer(scripts.replaceMarker("", "00000000000000a1:run:history", ""));
-        String second = answer(scripts.replaceMarker("", "00000000000000b2:run:history", ""));
+        String first =
+                answer(scripts.encode(scripts.replaceMarker("", "00000000000000a1:run:history", ""), false, null));
+        String second =
+                answer(scripts.encode(scripts.replaceMarker("", "00000000000000b2:run:history", ""), false, null));
 
         assertThat(first).startsWith("00000000000000a1:run:history:");
         assertThat(second).as("events of the second").isEqualTo(first);

@@ -160,11 +160,11 @@ final class TakeoverWaitIT {
                     .start()) {
                 Engines.await().until(() -> redis.pttl("redlock-node:clients") > 0);
                 member.freeze();
-                long checks = redis.calls("eval");
+                long checks = redis.calls("evalsha");
                 Engines.pass(PAUSE);
-                assertThat(redis.calls("eval")).as("checks during the pause").isLessThanOrEqualTo(checks + 1);
+                assertThat(redis.calls("evalsha")).as("checks during the pause").isLessThanOrEqualTo(checks + 1);
                 member.thaw();
-                Engines.await().until(() -> redis.calls("eval") > checks + 2);
+                Engines.await().until(() -> redis.calls("evalsha") > checks + 2);
 
                 member.send("try fresh");
 

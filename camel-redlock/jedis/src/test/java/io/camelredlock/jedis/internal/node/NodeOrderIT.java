@@ -156,7 +156,7 @@ class NodeOrderIT extends SingleNodeFixture {
 
     @Test
     void nothingIsSentTwice() {
-        long before = redis.calls("evalsha");
+        long before = redis.calls("hmget");
         conversation.awaitLook(); // otherwise the fault may hit the reply to a check
         proxy.resetBeforeReply(1);
 
@@ -166,7 +166,9 @@ class NodeOrderIT extends SingleNodeFixture {
         assertThat(answer.reason()).startsWith("connection lost");
         conversation.awaitOk();
         assertThat(conversation.ask(acquire("job", token(2))).outcome()).isEqualTo(Outcome.HELD);
-        assertThat(redis.calls("evalsha")).isEqualTo(before + 2);
+        assertThat(redis.calls("hmget") - before)
+                .as("a grant reads one hash, and a refusal five")
+                .isEqualTo(1 + 5);
     }
 
     @Test

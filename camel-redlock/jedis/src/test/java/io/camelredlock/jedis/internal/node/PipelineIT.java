@@ -49,9 +49,9 @@ class PipelineIT extends SingleNodeFixture {
 
         // A periodic check may come between the two commands, so the test tries again.
         Engines.await().untilAsserted(() -> {
-            long written = redis.calls("evalsha");
+            long written = redis.calls("hmget");
             CompletableFuture<Answer> first = conversation.send(inspect("first"));
-            Engines.await().pollInterval(Duration.ofMillis(1)).until(() -> redis.calls("evalsha") > written);
+            Engines.await().pollInterval(Duration.ofMillis(1)).until(() -> redis.calls("hmget") > written);
             long sentNanos =
                     conversation.askInFull(inspect("second")).evidence().clock().sentNanos();
 

@@ -152,7 +152,7 @@ class SharedCallsIT {
     @Test
     void anExtensionRenewsTheConfigurationAndAnOldMetaHash() {
         run(acquire("a", token(1)));
-        redis.command("HINCRBY", "{redlock:a}:meta", "x", "-3600000");
+        redis.command("HSET", "{redlock:a}:meta", "x", Long.toString(System.currentTimeMillis() - 3_600_000));
         redis.command("PEXPIRE", "{redlock:a}:meta", "9000");
         redis.command("PEXPIRE", "redlock-node:config", "9000");
 

@@ -121,7 +121,7 @@ class KeysOnNodesIT extends SingleNodeFixture {
         long eightDays = Duration.ofDays(8).toMillis();
         assertThat(redis.pttl("redlock-leader:job")).isBetween(1L, TTL_MILLIS);
         assertThat(redis.pttl("{redlock-leader:job}:meta")).isEqualTo(-1);
-        assertThat(redis.pttl(META)).isBetween(eightDays, eightDays + TTL_MILLIS);
+        assertThat(redis.pttl(META)).isBetween(eightDays - TTL_MILLIS, eightDays);
         assertThat(redis.pttl(CONFIG)).isBetween(TTL_MILLIS, 3 * TTL_MILLIS);
     }
 

@@ -77,7 +77,9 @@ class MarksIT {
         marks.read("1");
         await().until(() -> nodes.get(1).calls("evalsha") >= calls + 2); // the read and the copy
 
-        assertThat(nodes.get(1).get(KEY)).contains("forgotten");
+        // One of these calls may have been a periodic check.
+        await().during(Duration.ofMillis(200))
+                .untilAsserted(() -> assertThat(nodes.get(1).get(KEY)).contains("forgotten"));
     }
 
     @Test
@@ -145,10 +147,11 @@ class MarksIT {
     void everyGrantOfWorkKeepsItsHashForTwoHours() throws InterruptedException {
         RedisNode node = nodes.get(0);
         for (int grants = 0; grants < 2; grants++) {
-            redlock.acquire(marks.request("1")).orElseThrow().release();
+            Lease work = redlock.acquire(marks.request("1")).orElseThrow();
 
             await().untilAsserted(() -> assertThat(node.pttl(HASH)).isBetween(2 * HOUR - 60_000, 2 * HOUR + 60_000));
-            node.command("PEXPIRE", HASH, Long.toString(HOUR));
+            work.release();
+            await().untilAsserted(() -> assertThat(node.pttl(HASH)).isBetween(1L, 60_000L));
         }
     }
 

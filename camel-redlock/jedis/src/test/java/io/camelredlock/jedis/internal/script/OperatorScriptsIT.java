@@ -90,7 +90,10 @@ class OperatorScriptsIT extends SingleNodeFixture {
         assertThat(answer.holder()).isEqualTo("member-1");
         assertThat(answer.remainingMillis()).isBetween(TTL_MILLIS / 2, TTL_MILLIS);
         assertThat(redis.get(KEY)).isEmpty();
-        assertThat(meta()).containsKey("c").containsEntry("x", ends).containsEntry("v", ends);
+        assertThat(meta())
+                .containsKey("c")
+                .containsEntry("x", ends)
+                .containsEntry("v", Long.valueOf(ends).toString());
     }
 
     @Test

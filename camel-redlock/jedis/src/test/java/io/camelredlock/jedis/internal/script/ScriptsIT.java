@@ -195,7 +195,10 @@ class ScriptsIT extends SingleNodeFixture {
         assertThat(conversation.ask(release("job", THEIRS, MINE))).isEqualTo(Answer.ok(List.of()));
         assertThat(redis.get(KEY)).isEmpty();
         assertThat(ends).isNotNull();
-        assertThat(meta()).containsOnlyKeys("c");
+        assertThat(meta())
+                .containsOnlyKeys("c", "m", "x")
+                .containsEntry("m", "")
+                .containsEntry("x", "0");
         assertThat(conversation.ask(release("job", MINE))).isEqualTo(Answer.lost("absent"));
     }
 
@@ -237,7 +240,7 @@ class ScriptsIT extends SingleNodeFixture {
         conversation.ask(acquire("job", THEIRS));
         conversation.ask(release("job", THEIRS));
 
-        assertThat(meta()).containsEntry("v", ends).doesNotContainKeys("x", "m");
+        assertThat(meta()).containsEntry("v", Long.valueOf(ends).toString()).doesNotContainKeys("x", "m");
     }
 
     @Test

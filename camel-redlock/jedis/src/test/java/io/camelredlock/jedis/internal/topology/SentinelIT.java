@@ -157,11 +157,11 @@ class SentinelIT {
         Redlock newcomer = members.connect(on(nodes.addresses()));
 
         awaitCondition(newcomer, "started recently");
-        long scripts = old.calls("eval");
+        long scripts = old.calls("time");
         awaitCondition(newcomer, "still needs a hello");
         awaitCondition(members.engine(0), "still needs a hello");
         assertThat(group.master(0)).as("a majority names the old master").isSameAs(old);
-        assertThat(old.calls("eval")).isEqualTo(scripts);
+        assertThat(old.calls("time")).isEqualTo(scripts);
         group.witnesses().get(2).thaw();
         group.rejoin(old);
         members.awaitTermAfter(second);

@@ -34,6 +34,6 @@ public final class ShippedRoutes implements Routes {
 
     @Override
     public void checkEvictions(ModelNode link) {
-        link.inspect(new SimulatedEvictions());
+        link.inspect(new SimulatedEvictions(link));
     }
 }

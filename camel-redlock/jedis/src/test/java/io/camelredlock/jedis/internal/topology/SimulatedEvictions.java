@@ -3,6 +3,7 @@ package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.core.Evidence;
 import io.camelredlock.core.model.Inspection;
+import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.ModelStats;
 import io.camelredlock.jedis.internal.data.EvictionCheck;
@@ -10,8 +11,13 @@ import io.camelredlock.jedis.internal.data.EvictionCheck;
 /** Feeds {@link EvictionCheck} with the counters after each command, and with the note at each check. */
 final class SimulatedEvictions implements Inspection {
 
+    private final ModelNode link;
     private EvictionCheck evictions = new EvictionCheck();
     private String runId = "";
+
+    SimulatedEvictions(ModelNode link) {
+        this.link = link;
+    }
 
     @Override
     public Evidence complete(Evidence shown, ModelServer server, boolean isCheck) {
@@ -33,6 +39,9 @@ final class SimulatedEvictions implements Inspection {
                 evictions.readNote(stats.note(), runId);
                 evictions.noted(nodeMillis);
             });
+            if (evictions.wantsSeal() && !link.isEarlierRelease()) {
+                server.ledger().seal(nodeMillis);
+            }
         }
         return new Evidence(
                 shown.incarnation(),
@@ -42,6 +51,7 @@ final class SimulatedEvictions implements Inspection {
                 shown.mandate(),
                 shown.unreleasedEndMillis(),
                 evictions.evictedMillis(nodeMillis),
-                shown.promoted());
+                shown.promoted(),
+                link.isEarlierRelease() ? 0 : server.ledger().sinceMillis());
     }
 }

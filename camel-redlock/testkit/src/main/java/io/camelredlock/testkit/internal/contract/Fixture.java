@@ -68,10 +68,10 @@ public class Fixture implements AutoCloseable {
         return nodes;
     }
 
-    /** Returns the keys of a node, except those that engines write when they connect. */
+    /** Returns the keys of a node, except the ledger and those that engines write when they connect. */
     static Set<String> keysOf(RedisNode node) {
         return node.keys().stream()
-                .filter(key -> !key.matches(".*-node:(marker|epoch|clients)"))
+                .filter(key -> !key.matches(".*-node:(marker|epoch|clients|ledger)"))
                 .collect(Collectors.toSet());
     }
 

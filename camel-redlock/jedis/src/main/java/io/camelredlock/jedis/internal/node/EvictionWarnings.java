@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.node;
+
+import io.camelredlock.core.Command;
+import io.camelredlock.core.Evidence;
+import io.camelredlock.core.Verb;
+import io.camelredlock.jedis.internal.connection.ProblemLog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Warns in the log and the health details while a server's evictions delay locks or threaten marks. Thread-safe. */
+final class EvictionWarnings {
+
+    private static final String WAITS =
+            "Redis evicts keys, so locks that need its vote wait. That ends after one takeover wait, unless keyPrefix is empty,"
+                    + " members of 0.5.0 or earlier or without fencing take locks, or Redis evicts keys without an expiry."
+                    + " If it lasts, raise maxmemory, or set maxmemory-policy to volatile-lru or noeviction";
+    private static final String MARKS =
+            "Redis evicts keys, and may evict the records of finished messages, files and ticks, which then run again:"
+                    + " raise maxmemory, or use a Redis with maxmemory-policy noeviction";
+
+    /** A nightly job meets the loss of its record only on the next day. */
+    private static final long MARKS_MILLIS = Duration.ofDays(1).toMillis();
+
+    private final ProblemLog log;
+    private final long longestMillis;
+    private volatile boolean usesMarks;
+    private volatile String remark = "";
+
+    EvictionWarnings(ProblemLog log, Duration longestTtl) {
+        this.log = log;
+        this.longestMillis = longestTtl.toMillis();
+    }
+
+    void submitted(Command command) {
+        if (!usesMarks && command.verb() == Verb.MARK) {
+            usesMarks = true;
+        }
+    }
+
+    /** Takes the evidence of a periodic check. */
+    void observe(Evidence shown) {
+        long nodeMillis = shown.clock().nodeMillis();
+        if (nodeMillis == 0) {
+            return;
+        }
+        List<String> warnings = new ArrayList<>();
+        if (nodeMillis - shown.unlistedEvictionMillis() < longestMillis) {
+            warnings.add(WAITS);
+            log.mention(WAITS, shown.clock().receivedNanos());
+        }
+        if (usesMarks && nodeMillis - shown.evictedMillis() < MARKS_MILLIS) {
+            warnings.add(MARKS);
+            log.mentionOnce(MARKS);
+        }
+        remark = String.join("; ", warnings);
+    }
+
+    /** The present warnings, or empty. */
+    String remark() {
+        return remark;
+    }
+}

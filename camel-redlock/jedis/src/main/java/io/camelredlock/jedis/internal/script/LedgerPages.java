@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.script;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/**
+ * Gives each key its place in the ledger (S-G1). All members must compute the same, so this function can never change. The member
+ * computes it, because a digest in Lua would cost Redis as much as a command.
+ */
+final class LedgerPages {
+
+    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+    private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
+
+    private LedgerPages() {}
+
+    /** Three hexadecimal digits for the page, and 13 that stand for the key there. Keys with equal digits may wait for each other. */
+    static String digits(String key) {
+        long hash = FNV_OFFSET;
+        for (byte next : key.getBytes(StandardCharsets.UTF_8)) {
+            hash = (hash ^ (next & 0xff)) * FNV_PRIME;
+        }
+        // The last byte hardly moves the first digits of FNV-1a, and numbered names differ only there.
+        return HexFormat.of().toHexDigits(hash * GOLDEN_RATIO);
+    }
+}
