@@ -241,6 +241,12 @@ class RoutedMutantsTest extends MutationTesting {
                     "true",
                     "EarlierTermTest#memberThatHasNotOutwaitedTheLeaderProvesNothing(GUARDED)"),
             new Mutation(
+                    "S-T9 a member replaces a marker with ids that it cannot see",
+                    "DataMarker",
+                    "hidesRunId ? field(stored, 1) : runId",
+                    "runId",
+                    "DataMarkerTest#onlyVisibleIdsMustMatch(hidden, 0, m:run:stream:1, true)"),
+            new Mutation(
                     "S-T8 a leader in classic ends earlier terms",
                     "Releaser",
                     ".mayWait()",
