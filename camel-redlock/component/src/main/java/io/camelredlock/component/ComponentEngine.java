@@ -33,14 +33,12 @@ final class ComponentEngine implements Supplier<CamelEngine> {
     private volatile @Nullable CamelEngine own;
 
     // These describe the engine that was chosen last.
-    private volatile RedlockConfiguration options = new RedlockConfiguration();
     private volatile boolean chosenTimeout;
 
     ComponentEngine(RedlockComponent component) {
         this.component = component;
         this.monitor = new EngineMonitor(component);
-        this.locks = new ComponentLocks(
-                this, component::isRunAllowed, new HoldBack(this, () -> chosenTimeout, () -> options));
+        this.locks = new ComponentLocks(this, component::isRunAllowed, new HoldBack(this, () -> chosenTimeout));
     }
 
     ComponentLocks locks() {
@@ -133,7 +131,6 @@ final class ComponentEngine implements Supplier<CamelEngine> {
 
     /** A subclass may choose the timeout by overriding its getter. */
     private void describe(RedlockConfiguration chosen, boolean serviceHasTimeout) {
-        options = chosen;
         chosenTimeout = serviceHasTimeout
                 || component.getConfiguration().hasChosenTimeout()
                 || chosen.getTimeout() != new RedlockConfiguration().getTimeout();

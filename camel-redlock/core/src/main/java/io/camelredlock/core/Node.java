@@ -54,7 +54,7 @@ public interface Node extends AutoCloseable {
     }
 
     /** Returns how long other members may still use the former master after a fail-over. Only advice rests on it. */
-    default Duration failOverLag() {
+    default Duration failoverLag() {
         return Duration.ZERO;
     }
 

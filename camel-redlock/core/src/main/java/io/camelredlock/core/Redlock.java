@@ -263,6 +263,15 @@ public final class Redlock implements AutoCloseable {
                 .orElse(reports);
     }
 
+    /**
+     * Returns how long locks wait after a fail-over, unless a roll call or a quorum of other nodes spares them that. It sends
+     * nothing. Use it to choose a timeout.
+     */
+    public Duration failoverWait() {
+        Duration lag = group.size() == 1 ? group.all().get(0).failoverLag() : Duration.ZERO;
+        return options().takeover().mayWait() ? options().longestHold().plus(lag) : Duration.ZERO;
+    }
+
     /** Returns the takeover wait of a lock or leadership that is requested now; empty if there is none, or if no quorum of nodes votes. */
     public Optional<TakeoverDelay> takeoverDelay() {
         Optional<TakeoverDelay> ofLocks =

@@ -108,8 +108,8 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         }
         HoldBack holdBack = byComponent.get(outline.route().getCamelContext().getComponent(component));
         if (holdBack != null && holdBack.isWanted()) {
-            examined.origins().use(holdBack.ticker());
-            outline.warn(LOG, outlook.costsOfWaiting(holdBack.takeoverWait()));
+            examined.origins().use(holdBack.redlock().ticker());
+            outline.warn(LOG, outlook.costsOfWaiting(holdBack.redlock().failoverWait()));
         }
     }
 

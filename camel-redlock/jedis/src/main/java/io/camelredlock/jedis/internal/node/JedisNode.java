@@ -141,8 +141,8 @@ public final class JedisNode implements Node {
     }
 
     @Override
-    public Duration failOverLag() {
-        return locator.failOverLag();
+    public Duration failoverLag() {
+        return locator.failoverLag();
     }
 
     @Override

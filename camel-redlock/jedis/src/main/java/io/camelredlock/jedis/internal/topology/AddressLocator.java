@@ -65,7 +65,7 @@ public final class AddressLocator implements MasterLocator {
     }
 
     @Override
-    public Duration failOverLag() {
+    public Duration failoverLag() {
         return probe.history().predecessorLag(true);
     }
 

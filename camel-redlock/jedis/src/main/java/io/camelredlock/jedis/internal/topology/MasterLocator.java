@@ -30,7 +30,7 @@ public interface MasterLocator {
     }
 
     /** How long other members may still use the former master after a promotion; zero with witnesses (S-D3). */
-    default Duration failOverLag() {
+    default Duration failoverLag() {
         return Duration.ZERO;
     }
 
