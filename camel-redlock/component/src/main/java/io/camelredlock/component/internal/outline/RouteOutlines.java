@@ -33,6 +33,8 @@ import org.slf4j.LoggerFactory;
 public final class RouteOutlines extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(RouteOutlines.class);
+    private static final String UNREADABLE =
+            "Route '{}' could not be read, so the start cannot check its locks, ticks and keys";
 
     private final CamelContext context;
     private final Map<RouteDefinition, Entry> byDefinition = new ConcurrentHashMap<>();
@@ -134,7 +136,11 @@ public final class RouteOutlines extends LifecycleStrategySupport {
         }
         for (Route route : added) {
             Optional.ofNullable(byRoute.get(route)).ifPresent(Entry::read);
-            find(route).ifPresent(outline -> outline.warn(LOG, StartWarnings.of(outline)));
+            try {
+                find(route).ifPresent(outline -> outline.warn(LOG, StartWarnings.of(outline)));
+            } catch (RuntimeException | LinkageError unreadable) {
+                LOG.warn(UNREADABLE, route.getRouteId(), unreadable);
+            }
         }
     }
 
@@ -173,10 +179,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 }
             } catch (RuntimeException | LinkageError unreadable) {
                 if (hasSteps) { // Camel itself reports what is wrong with a definition
-                    LOG.warn(
-                            "Route '{}' could not be read, so the start cannot check its locks, ticks and keys",
-                            definition.getId(),
-                            unreadable);
+                    LOG.warn(UNREADABLE, definition.getId(), unreadable);
                 }
             }
             isComplete = hasSteps;

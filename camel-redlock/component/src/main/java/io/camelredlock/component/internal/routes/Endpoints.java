@@ -86,9 +86,13 @@ public final class Endpoints {
      */
     public static @Nullable Object option(Endpoint endpoint, String name) {
         Endpoint source = sourceOf(endpoint);
-        return gettersOf(source)
-                .map(getters -> getters.getOptionValue(source, name, false))
-                .orElse(null);
+        try {
+            return gettersOf(source)
+                    .map(getters -> getters.getOptionValue(source, name, false))
+                    .orElse(null);
+        } catch (ClassCastException ofAnotherClass) {
+            return null; // The getters of cron: do not fit the endpoint that Spring puts behind it.
+        }
     }
 
     /** Camel generates these getters, so they need no reflection. */

@@ -8,8 +8,13 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.WithoutRedis;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import org.apache.camel.Route;
+import org.apache.camel.component.cron.CronComponent;
+import org.apache.camel.component.cron.SpringCronEndpoint;
+import org.apache.camel.component.seda.SedaComponent;
+import org.apache.camel.component.seda.SedaEndpoint;
 import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +40,29 @@ final class StartWarningsTest extends WithoutRedis {
         assertThat(StartWarnings.of(outline))
                 .hasSize(warnings)
                 .allMatch(text -> text.contains("Kamelet behind master:"));
+    }
+
+    @Test
+    void springsCronHasNoOptionsThatCamelCanRead() throws Exception {
+        SpringCronEndpoint cron = new SpringCronEndpoint("cron:job", context.getComponent("cron", CronComponent.class));
+
+        assertThat(StartWarnings.of(outlineOf(r -> r.from(cron).log("fired")))).isEmpty();
+    }
+
+    @Test
+    void aCheckThatFailsDoesNotStopTheStart() throws Exception {
+        SedaEndpoint queue =
+                new SedaEndpoint(
+                        "seda:odd", context.getComponent("seda", SedaComponent.class), new LinkedBlockingQueue<>()) {
+                    @Override
+                    public boolean isPurgeWhenStopping() {
+                        throw new UnsupportedOperationException();
+                    }
+                };
+
+        outlineOf(r -> r.from("direct:in").to("redlock:a").to(queue));
+
+        assertThat(context.isStarted()).isTrue();
     }
 
     @Test
