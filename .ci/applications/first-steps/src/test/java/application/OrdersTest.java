@@ -16,7 +16,8 @@ class OrdersTest {
 
     @Test
     void refusesOnlyTheLockedOrder(@Autowired Orders orders, @Autowired Redlock redlock) throws Exception {
-        try (Lease other = redlock.acquire(redlock.request("order-7")).orElseThrow()) {
+        try (Lease other =
+                redlock.acquireAsync(redlock.request("order-7")).get().orElseThrow()) {
             assertThatThrownBy(() -> orders.change("7")).isInstanceOf(LockTakenException.class);
             assertThat(orders.change("8")).startsWith("Changed order 8");
         }
