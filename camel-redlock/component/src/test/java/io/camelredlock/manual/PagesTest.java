@@ -87,6 +87,21 @@ final class PagesTest {
         assertThat(ManualPage.forUsers().mapToLong(ManualPage::words).sum()).isBetween(1L, 21_000L);
     }
 
+    @Test
+    void theWholeManualIsShort() {
+        Stream<ManualPage> pages = Repository.files("src-docs/**.md").map(ManualPage::of);
+
+        assertThat(pages.mapToLong(ManualPage::words).sum()).isBetween(1L, 38_000L);
+    }
+
+    @Test
+    void usersAreSeldomSentToTheInternals() {
+        Stream<ManualPage> pages = Stream.concat(Stream.of(ManualPage.of("README.md")), ManualPage.forUsers());
+
+        assertThat(pages.flatMap(page -> page.find("]\\(([^)]*internals/[^)]*)")))
+                .hasSizeBetween(1, 10);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"address", "sentinel"})
     void theTableHasTheTestedSettings(String name) {
