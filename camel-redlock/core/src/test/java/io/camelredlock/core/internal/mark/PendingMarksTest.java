@@ -3,7 +3,9 @@ package io.camelredlock.core.internal.mark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Command;
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.MarkAction;
 import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Release;
@@ -16,6 +18,7 @@ import io.camelredlock.core.recipes.Schedule;
 import io.camelredlock.core.recipes.ScheduledJob;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,20 @@ final class PendingMarksTest {
         finishUnmarked();
 
         cluster.await(redlock.forceReleaseAsync(marks.request("7").resources().get(0)));
+        cluster.pass(MOMENT);
+
+        assertThatNothingIsLeft();
+    }
+
+    @Test
+    void aLateMarkDoesNotUndoTheForgetOfAnotherMember() {
+        finishUnmarked();
+        // Marks.forget blocks, so it cannot run in virtual time.
+        Command forget = new Command(
+                Verb.MARK, List.of(new MarkNames("orders").mark("7")), List.of(), 0, MarkAction.FORGET.with(0), "b");
+        cluster.servers().forEach(server -> server.execute(forget));
+
+        refuseMarks(false);
         cluster.pass(MOMENT);
 
         assertThatNothingIsLeft();
