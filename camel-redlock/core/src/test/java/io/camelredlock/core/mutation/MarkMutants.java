@@ -71,12 +71,42 @@ final class MarkMutants {
                     "open.add(key);",
                     "",
                     "MarkBatchTest#anOutageCostsAFewProbesAndLosesNoKey"),
-            new Mutation("S-W10 the release is not put off", "HeldLease", "event == null || event.isDone() || !isValid()", "true", "PendingMarksTest#aWaitingMemberRepeatsNoTickAndKeepsThePause"),
-            new Mutation("S-W10 maxHold ends the lease", "HeldLease", "}\n        keepAlive();", "}", "PendingMarksTest#theLeaseOutlastsItsMaxHoldAndEndsWithTheMark"),
-            new Mutation("S-W10 a refused copy counts", "PendingMarks", "failure == null && isConfirmed", "true", "PendingMarksTest#theLeaseOutlastsItsMaxHoldAndEndsWithTheMark"),
-            new Mutation("S-W10 the attempts outlast the lease", "Marks", "held.state().onEnd(loss -> end.complete(false));", "", "PendingMarksTest#theAttemptsEndWithALostLease"),
-            new Mutation("S-W10 the attempts outlast the hour", "PendingMarks", "Duration.ofHours(1)", "Duration.ofHours(2)", "PendingMarksTest#theMemberGivesUpAfterAnHour"),
-            new Mutation("S-W10 a late mark undoes a forget", "MarkRounds", "ask(command(MarkAction.COPY, mark, number), this::isDecided)", "ask(command(MarkAction.WRITE, mark, number), this::isDecided)", "PendingMarksTest#aLateMarkDoesNotUndoTheForgetOfAnotherMember"));
+            new Mutation(
+                    "S-W10 the release is not put off",
+                    "HeldLease",
+                    "event == null || event.isDone() || !isValid()",
+                    "true",
+                    "PendingMarksTest#aWaitingMemberRepeatsNoTickAndKeepsThePause"),
+            new Mutation(
+                    "S-W10 maxHold ends the lease",
+                    "HeldLease",
+                    "}\n        keepAlive();",
+                    "}",
+                    "PendingMarksTest#theLeaseOutlastsItsMaxHoldAndEndsWithTheMark"),
+            new Mutation(
+                    "S-W10 a refused copy counts",
+                    "PendingMarks",
+                    "failure == null && isConfirmed",
+                    "true",
+                    "PendingMarksTest#theLeaseOutlastsItsMaxHoldAndEndsWithTheMark"),
+            new Mutation(
+                    "S-W10 the attempts outlast the lease",
+                    "Marks",
+                    "held.state().onEnd(loss -> end.complete(false));",
+                    "",
+                    "PendingMarksTest#theAttemptsEndWithALostLease"),
+            new Mutation(
+                    "S-W10 the attempts outlast the hour",
+                    "PendingMarks",
+                    "Duration.ofHours(1)",
+                    "Duration.ofHours(2)",
+                    "PendingMarksTest#theMemberGivesUpAfterAnHour"),
+            new Mutation(
+                    "S-W10 a late mark undoes a forget",
+                    "MarkRounds",
+                    "ask(command(MarkAction.COPY, mark, number), this::isDecided)",
+                    "ask(command(MarkAction.WRITE, mark, number), this::isDecided)",
+                    "PendingMarksTest#aLateMarkDoesNotUndoTheForgetOfAnotherMember"));
 
     private MarkMutants() {}
 }
