@@ -24,6 +24,9 @@ final class Features extends ModelLifecycleStrategySupport {
 
     private static final String KEY = "${uuid}";
 
+    /** The usual text names the steps inside, so AdviceWith would remove the whole block in place of one. */
+    private static final String BLOCK = "block";
+
     /** AdviceWith adds a route a second time. */
     private final Set<RouteDefinition> changed = new HashSet<>();
 
@@ -90,9 +93,20 @@ final class Features extends ModelLifecycleStrategySupport {
             case POLICY -> {
                 RedlockPolicy policy = new RedlockPolicy();
                 policy.setResource(KEY);
-                yield new PolicyDefinition(policy);
+                yield new PolicyDefinition(policy) {
+                    @Override
+                    public String toString() {
+                        return BLOCK;
+                    }
+                };
             }
-            case REPOSITORY -> new IdempotentConsumerDefinition(new SimpleExpression(KEY), repository);
+            case REPOSITORY ->
+                new IdempotentConsumerDefinition(new SimpleExpression(KEY), repository) {
+                    @Override
+                    public String toString() {
+                        return BLOCK;
+                    }
+                };
             case BARE, IDLE -> throw new IllegalStateException("This pass has no feature");
         };
     }

@@ -34,7 +34,8 @@ import org.apache.camel.ContextTestSupport;
  * {@code passes} and {@code only} take regular expressions for the passes and the simple names of classes.
  *
  * <p>Most of these tests sleep, so many classes run at once. That upsets some of them. A suspect therefore counts only
- * if it passes without our jars, and stays suspect when it runs alone. Each pass must also convict the {@link Canaries}.
+ * if, alone and three times in turn, it passes without our jars and stays suspect with them.
+ * Each pass must also convict the {@link Canaries}.
  */
 public final class Referee {
 
@@ -139,14 +140,17 @@ public final class Referee {
 
     private List<Finding> confirmed(List<Finding> suspects) throws Exception {
         List<Finding> left = stillSuspect(suspects, 6);
-        Set<String> ofCamel = run(Pass.BARE, classesOf(left), 1).stream()
-                .filter(found -> found.isSuspectIn(Pass.BARE))
-                .map(Finding::id)
-                .collect(Collectors.toSet());
-        System.out.println(pass + ": these fail without our jars too: " + ofCamel);
-        cleared.addAll(ofCamel);
-        left = left.stream().filter(found -> !ofCamel.contains(found.id())).toList();
-        for (int i = 0; i < 2 && !classesOf(left).equals(List.of(CANARIES)); i++) {
+        for (int round = 0; round < 3; round++) {
+            List<String> ofCamel = run(Pass.BARE, classesOf(left), 1).stream()
+                    .filter(found -> found.isSuspectIn(Pass.BARE))
+                    .map(Finding::id)
+                    .toList();
+            ofCamel.forEach(id -> System.out.println(pass + ": " + id + " fails without our jars too"));
+            cleared.addAll(ofCamel);
+            left = left.stream().filter(found -> !cleared.contains(found.id())).toList();
+            if (classesOf(left).equals(List.of(CANARIES))) {
+                break;
+            }
             left = stillSuspect(left, 1);
         }
         return left;
