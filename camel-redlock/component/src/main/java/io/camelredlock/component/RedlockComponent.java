@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.engine.ComponentOptions;
 import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockName;
+import io.camelredlock.component.internal.lock.RawUris;
 import io.camelredlock.component.internal.monitor.LockRoutes;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.outline.Features;
@@ -64,10 +65,11 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     @Override
     public Endpoint createEndpoint(String uri, @Nullable Map<String, Object> properties) throws Exception {
         Optional<LockName.Written> lockName = LockName.in(uri);
-        // A dynamic step passes its URI normalized, and a second pass would decode its escapes once more.
-        boolean isNormalized = lockName.isEmpty() && uri.startsWith("://", uri.indexOf(':')) && uri.contains("%");
-        String normalized = UnsafeUriCharactersEncoder.encode(isNormalized ? uri : URISupport.normalizeUri(uri));
-        Map<String, Object> decoded = new LinkedHashMap<>(URISupport.parseParameters(new URI(normalized)));
+        // A dynamic step may pass its URI normalized, and a second pass would decode its escapes once more.
+        boolean isNormalized = uri.contains("%") && RawUris.isNormalized(uri);
+        String normalized = isNormalized ? uri : URISupport.normalizeUri(uri);
+        URI encoded = new URI(UnsafeUriCharactersEncoder.encode(normalized));
+        Map<String, Object> decoded = new LinkedHashMap<>(URISupport.parseParameters(encoded));
         if (properties != null) {
             decoded.putAll(properties);
         }
@@ -79,7 +81,8 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
 
     @Override
     protected Endpoint createEndpoint(String uri, String remaining, Map<String, Object> parameters) throws Exception {
-        RedlockEndpoint endpoint = new RedlockEndpoint(uri, this, engine.locks(), ticks, engine::watch);
+        RedlockEndpoint endpoint =
+                new RedlockEndpoint(UnsafeUriCharactersEncoder.encode(uri), this, engine.locks(), ticks, engine::watch);
         setProperties(endpoint, parameters);
         return endpoint;
     }

@@ -79,15 +79,18 @@ final class LockNameIT extends OneLockContext {
                 .doesNotContainKey(RedlockConstants.OVERRIDE_RESOURCE);
     }
 
-    @Test
-    void aStepThatComputesItsUriIsRefused() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {STEP, "redlock:orders?lockName=RAW(order-${header.id})"})
+    void aStepThatComputesItsUriIsRefused(String step) throws Exception {
         startRoutes(r -> {
-            r.from("direct:toD").toD(STEP);
-            r.from("direct:plain").toD().allowOptimisedComponents(false).uri(STEP);
-            r.from("direct:slip").routingSlip(r.simple(STEP));
+            r.from("direct:toD").toD(step);
+            r.from("direct:plain").toD().allowOptimisedComponents(false).uri(step);
+            r.from("direct:slip").routingSlip(r.simple(step));
+            r.from("direct:list").recipientList(r.simple(step));
+            r.from("direct:enrich").enrich().simple(step);
         });
 
-        for (String route : List.of("direct:toD", "direct:plain", "direct:slip")) {
+        for (String route : List.of("direct:toD", "direct:plain", "direct:slip", "direct:list", "direct:enrich")) {
             for (String id : List.of("7", "${exchangeId}")) {
                 assertThat(locks.send(route, Map.of("id", id)).getException())
                         .as(route)
@@ -148,6 +151,33 @@ final class LockNameIT extends OneLockContext {
         });
 
         assertThat(nameOf("direct:slip", 0)).isEqualTo(nameOf("direct:to", 0)).isEqualTo("why?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a%2541",
+                "why%3F",
+                "a?separator=RAW(%41)",
+                "a?separator=RAW{&}",
+                "a?separator=%2B",
+                "a?lockName=fixed"
+            })
+    void slashesAfterTheSchemeChangeNothing(String rest) throws Exception {
+        RedlockEndpoint plain =
+                (RedlockEndpoint) locks.context.getComponent("redlock").createEndpoint("redlock:" + rest);
+
+        assertThat(locks.context.getEndpoint("redlock://" + rest, RedlockEndpoint.class))
+                .returns(plain.getResource(), RedlockEndpoint::getResource)
+                .returns(plain.getSeparator(), RedlockEndpoint::getSeparator)
+                .returns(plain.getLockName(), RedlockEndpoint::getLockName);
+    }
+
+    @Test
+    void aTemplateMaySendToIt() throws Exception {
+        startRoutes(r -> {});
+
+        assertThat(nameOf(STEP + "&scope=manual", 7)).isEqualTo("order-7");
     }
 
     private Object nameOf(String route, Object id) {

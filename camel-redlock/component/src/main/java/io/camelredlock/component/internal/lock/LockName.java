@@ -41,7 +41,7 @@ public final class LockName {
         trimsEnd = !OPTION.matcher(endpoint.getEndpointUri()).replaceFirst("").matches(".*[?&].*");
     }
 
-    /** Reads the option without decoding it. Refuses a URI that a dynamic step has evaluated and then normalized. */
+    /** Reads the option without decoding it. Refuses a URI that a dynamic step has evaluated. */
     public static Optional<Written> in(String rawUri) {
         Matcher option = OPTION.matcher(rawUri);
         int query = rawUri.indexOf('?');
@@ -49,8 +49,7 @@ public final class LockName {
             return Optional.empty();
         }
         String text = option.group(option.group(2) != null ? 2 : option.group(3) != null ? 3 : 4);
-        boolean isNormalized = rawUri.startsWith("://", rawUri.indexOf(':'));
-        if ((isNormalized || text.contains("%7B")) && !LanguageSupport.hasSimpleFunction(text)) {
+        if (RawUris.isComputed(rawUri) || (text.contains("%7B") && !LanguageSupport.hasSimpleFunction(text))) {
             throw evaluatedTwice();
         }
         return Optional.of(new Written(option.group(1), text));
