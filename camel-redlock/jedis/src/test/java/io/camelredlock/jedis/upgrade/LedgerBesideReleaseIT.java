@@ -6,13 +6,13 @@ import static io.camelredlock.jedis.upgrade.EarlierRelease.V0_5_0;
 import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.FullCache;
 import io.camelredlock.jedis.internal.topology.Scenarios;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -29,18 +29,16 @@ final class LedgerBesideReleaseIT {
     List<DynamicTest> scenarios() {
         Scenarios scenarios = new Scenarios(2)
                 .add("released hash", safe(V0_5_0, RedisNodes.builder().nodes(1), this::takeReleasedLock));
-        Map.of(
-                        "one server",
-                        "volatile-lru",
-                        "three servers",
-                        "allkeys-lru",
-                        "Sentinel",
-                        "volatile-lfu",
-                        "Cluster",
-                        "volatile-lru")
-                .forEach((topology, policy) -> scenarios.add(
+        List<String> topologies = List.of("one server", "three servers", "Sentinel", "Cluster");
+        List<String> policies = List.of("volatile-lru", "allkeys-lru", "volatile-lfu");
+        for (String topology : topologies) {
+            String usual = policies.get(topologies.indexOf(topology) % policies.size());
+            for (String policy : Engines.LONG ? policies : List.of(usual)) {
+                scenarios.add(
                         topology + " with " + policy,
-                        safe(V0_5_0, FullCache.servers(topology, policy), this::evictAndRollBack)));
+                        safe(V0_5_0, FullCache.servers(topology, policy), this::evictAndRollBack));
+            }
+        }
         return scenarios.tests();
     }
 
