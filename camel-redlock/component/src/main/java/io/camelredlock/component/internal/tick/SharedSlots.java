@@ -37,17 +37,20 @@ final class SharedSlots {
         this.name = name;
     }
 
-    /** Looks a year ahead, once for each route. */
+    /** Warns once for each route. */
     void foresee(String route, Schedule cron, long period, long now) {
         if (checkedRoutes.add(route)) {
-            cron.inSlotsOf(Duration.ofMillis(period))
-                    .sharedSlot(Instant.ofEpochMilli(now))
-                    .ifPresent(firing -> LOG.warn(
-                            "The job {} will skip its firing at {}, which falls into the same period as the one before."
-                                    + " Remove the option period: a cron schedule needs none",
-                            SafeText.quoted(name),
-                            firing));
+            warningOf(cron, period, now).ifPresent(LOG::warn);
         }
+    }
+
+    /** Names the first firing within a year that the period would skip. */
+    Optional<String> warningOf(Schedule cron, long period, long now) {
+        return cron.inSlotsOf(Duration.ofMillis(period))
+                .sharedSlot(Instant.ofEpochMilli(now))
+                .map(firing -> "The job " + SafeText.quoted(name) + " will skip its firing at " + firing
+                        + ", which falls into the same period as the one before."
+                        + " Remove the option period: a cron schedule needs none");
     }
 
     /** Returns whether the firing is lost. No scan finds a step behind {@code toD}, so the first firing looks ahead too. */
