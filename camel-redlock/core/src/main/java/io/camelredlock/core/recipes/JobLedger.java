@@ -105,7 +105,7 @@ final class JobLedger {
                 .forEach(tick -> dropped(tick, "a later tick began before any member had run it"));
     }
 
-    /** Forgets the ticks whose fate the state tells, and returns those that it has passed. */
+    /** Removes and returns the abandoned ticks that a later run skipped. Discards those already covered. */
     private NavigableSet<Long> takePassed(JobState state) {
         synchronized (givenUp) {
             givenUp.removeIf(tick -> tick <= state.finished() || tick == state.tick());

@@ -22,7 +22,7 @@ final class ListenerCalls {
 
     private final Set<Call> running = ConcurrentHashMap.newKeySet();
 
-    /** The call must check whether the member is leaving. Then either it stays silent, or {@link #await} sees it. */
+    /** The call must check whether the member is leaving. So a shutdown either prevents the call or waits for it. */
     void run(CamelClusterEventListener listener, Runnable task) {
         Call call = new Call(Thread.currentThread(), NamespaceRoutes.isPolicyListener(listener), new CountDownLatch(1));
         running.add(call);

@@ -66,7 +66,7 @@ public final class Repository {
             return keys().add(exchange, key, block);
         }
         FolderOptions.ofLocalFile(exchange)
-                .filter(folder -> canSkipFinished(folder) && !UnfinishedFiles.areListedBy(folder))
+                .filter(folder -> canSkipFinished(folder) && !FinishedFileFilter.isInstalledIn(folder))
                 .ifPresent(this::serveLate);
         return keys().tryAdd(exchange, key);
     }
@@ -88,7 +88,7 @@ public final class Repository {
     void serve(FolderOptions options, boolean startsRoute) {
         ListedFolder folder = new ListedFolder(options);
         if (canSkipFinished(options)) {
-            folder = UnfinishedFiles.listIn(folder, this::keys);
+            folder = FinishedFileFilter.installIn(folder, this::keys);
         } else if (options.is("idempotentRepository", bean) && options.isIdempotent()) {
             ListedKeys.keepFor(folder.endpoint());
             listed = folder.keepsFiles() ? folder : listed;

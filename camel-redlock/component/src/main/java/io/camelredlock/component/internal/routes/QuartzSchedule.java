@@ -55,11 +55,11 @@ public final class QuartzSchedule {
     private final @Nullable TriggerKey key;
     private final Map<String, Object> options;
     private final long startDelay;
-    private volatile Plan plan;
+    private volatile Timing timing;
     private volatile long lastSeen = -1;
 
     /** A trigger has either fire times or an interval, or neither if it fires once. */
-    private record Plan(
+    private record Timing(
             @Nullable Function<Date, @Nullable Date> times,
             long interval,
             boolean isLimited,
@@ -67,7 +67,7 @@ public final class QuartzSchedule {
             long start,
             long end) {
 
-        static Plan of(Trigger trigger, @Nullable Calendar calendar, long start) {
+        static Timing of(Trigger trigger, @Nullable Calendar calendar, long start) {
             long end = trigger.getEndTime() == null
                     ? Long.MAX_VALUE
                     : trigger.getEndTime().getTime();
@@ -79,19 +79,19 @@ public final class QuartzSchedule {
             Function<Date, @Nullable Date> times = trigger instanceof CronTrigger cron
                     ? parse(cron.getCronExpression(), cron.getTimeZone())::getTimeAfter
                     : trigger::getFireTimeAfter;
-            return new Plan(times, 0, false, calendar, start, end);
+            return new Timing(times, 0, false, calendar, start, end);
         }
 
-        static Plan every(long interval, long repeats) {
-            return new Plan(null, repeats == 0 ? 0 : interval, repeats > 0, null, 0, Long.MAX_VALUE);
+        static Timing every(long interval, long repeats) {
+            return new Timing(null, repeats == 0 ? 0 : interval, repeats > 0, null, 0, Long.MAX_VALUE);
         }
 
-        static Plan cron(String text, TimeZone zone) {
-            return new Plan(parse(text, zone)::getTimeAfter, 0, false, null, 0, Long.MAX_VALUE);
+        static Timing cron(String text, TimeZone zone) {
+            return new Timing(parse(text, zone)::getTimeAfter, 0, false, null, 0, Long.MAX_VALUE);
         }
 
-        Plan within(@Nullable Calendar days, long from, long until) {
-            return new Plan(times, interval, isLimited, days, from, until);
+        Timing within(@Nullable Calendar days, long from, long until) {
+            return new Timing(times, interval, isLimited, days, from, until);
         }
 
         boolean hasGaps() {
@@ -127,24 +127,24 @@ public final class QuartzSchedule {
             @Nullable TriggerKey key,
             Map<String, Object> options,
             long startDelay,
-            Plan plan) {
+            Timing timing) {
         this.schedulers = schedulers;
         this.key = key;
         this.options = options;
         this.startDelay = startDelay;
-        this.plan = plan;
+        this.timing = timing;
     }
 
     static QuartzSchedule ofEndpoint(Endpoint source) {
         QuartzEndpoint endpoint = (QuartzEndpoint) source;
         Map<String, Object> options = Objects.requireNonNullElse(endpoint.getTriggerParameters(), Map.of());
-        Plan plan = configured(endpoint.getCron(), TimeZone.getDefault(), endpoint.getCustomCalendar(), options);
+        Timing timing = configured(endpoint.getCron(), TimeZone.getDefault(), endpoint.getCustomCalendar(), options);
         return new QuartzSchedule(
                 endpoint.getComponent()::getScheduler,
                 endpoint.getTriggerKey(),
                 options,
                 endpoint.getTriggerStartDelay(),
-                plan);
+                timing);
     }
 
     /** Without the option {@code triggerId}, a poller does not tell the name of its trigger. */
@@ -155,27 +155,27 @@ public final class QuartzSchedule {
         Map<String, Object> options = Objects.requireNonNullElse(poller.getTriggerParameters(), Map.of());
         TriggerKey key =
                 poller.getTriggerId() == null ? null : new TriggerKey(poller.getTriggerId(), poller.getTriggerGroup());
-        Plan plan = configured(poller.getCron().replace('+', ' '), poller.getTimeZone(), null, options);
-        return Optional.of(new QuartzSchedule(poller::getQuartzScheduler, key, options, 0, plan));
+        Timing timing = configured(poller.getCron().replace('+', ' '), poller.getTimeZone(), null, options);
+        return Optional.of(new QuartzSchedule(poller::getQuartzScheduler, key, options, 0, timing));
     }
 
-    private static Plan configured(
+    private static Timing configured(
             @Nullable String cron, TimeZone zone, @Nullable Calendar calendar, Map<String, Object> options) {
         try {
             Object named = options.get("timeZone");
-            Plan always = cron == null
-                    ? Plan.every(
+            Timing always = cron == null
+                    ? Timing.every(
                             number(options.get("repeatInterval"), DEFAULT_INTERVAL),
                             number(options.get("repeatCount"), -1))
-                    : Plan.cron(cron, named == null ? zone : TimeZone.getTimeZone(named.toString()));
+                    : Timing.cron(cron, named == null ? zone : TimeZone.getTimeZone(named.toString()));
             return always.within(calendar, date(options.get("startAt"), 0), date(options.get("endAt"), Long.MAX_VALUE));
         } catch (ParseException | IllegalArgumentException leftToTheScheduler) {
-            return Plan.every(0, 0);
+            return Timing.every(0, 0);
         }
     }
 
     public static Schedule cron(String text, TimeZone zone) {
-        return Schedule.of(Plan.cron(text, zone)::next);
+        return Schedule.of(Timing.cron(text, zone)::next);
     }
 
     private static CronExpression parse(String text, TimeZone zone) {
@@ -201,13 +201,13 @@ public final class QuartzSchedule {
     }
 
     TickSource source(Route route) {
-        Plan present = plan;
+        Timing present = timing;
         if (present.interval() > 0) {
             Schedule every = Schedule.every(Duration.ofMillis(present.interval()));
-            return new TickSource(route, every.withGapsIf(() -> plan.hasGaps()), present.interval(), this);
+            return new TickSource(route, every.withGapsIf(() -> timing.hasGaps()), present.interval(), this);
         }
         return new TickSource(
-                route, present.times() == null ? Schedule.UNKNOWN : Schedule.of(after -> plan.next(after)), 0, this);
+                route, present.times() == null ? Schedule.UNKNOWN : Schedule.of(after -> timing.next(after)), 0, this);
     }
 
     void refresh(long now, boolean isRouteStarted) {
@@ -225,14 +225,14 @@ public final class QuartzSchedule {
         Trigger trigger = key == null ? null : scheduler.getTrigger(key);
         Object name = trigger == null ? options.get("calendarName") : trigger.getCalendarName();
         Calendar calendar = name == null ? null : scheduler.getCalendar(name.toString());
-        Plan last = plan;
+        Timing last = timing;
         if (trigger != null) {
             learn(trigger, calendar, now);
         } else if (lastSeen >= 0 && isRouteStarted) {
             // The application has removed the trigger, or it has fired for the last time.
-            plan = last.within(last.calendar(), last.start(), Math.min(last.end(), lastSeen));
+            timing = last.within(last.calendar(), last.start(), Math.min(last.end(), lastSeen));
         } else if (calendar != null) {
-            plan = last.within(calendar, last.start(), last.end());
+            timing = last.within(calendar, last.start(), last.end());
         }
         return trigger;
     }
@@ -241,9 +241,9 @@ public final class QuartzSchedule {
     private void learn(Trigger trigger, @Nullable Calendar calendar, long now) {
         long start = trigger.getStartTime().getTime();
         boolean isChosen = options.containsKey("startAt")
-                || start == plan.start()
+                || start == timing.start()
                 || start > now + Math.max(0, startDelay) + DEFAULT_INTERVAL;
-        plan = Plan.of(trigger, calendar, isChosen ? start : 0);
+        timing = Timing.of(trigger, calendar, isChosen ? start : 0);
         lastSeen = now + EARLY_MILLIS;
     }
 
@@ -265,7 +265,7 @@ public final class QuartzSchedule {
     static Optional<Schedule> cronOf(Exchange exchange) {
         return firing(exchange)
                 .filter(fired -> fired.getTrigger() instanceof CronTrigger)
-                .map(fired -> Schedule.of(Plan.of(fired.getTrigger(), fired.getCalendar(), 0)::next));
+                .map(fired -> Schedule.of(Timing.of(fired.getTrigger(), fired.getCalendar(), 0)::next));
     }
 
     /** Returns the time for which Quartz has fired the exchange, also if the route has removed the header. */
@@ -292,7 +292,7 @@ public final class QuartzSchedule {
                     || (key != null && scheduler.getTriggerState(key) == Trigger.TriggerState.PAUSED)) {
                 return false;
             }
-            Plan before = plan;
+            Timing before = timing;
             if (ask(scheduler, now, true) instanceof OperableTrigger trigger
                     && Endpoints.isOf(exchange.getFromEndpoint(), "quartz")) {
                 imitate(scheduler, trigger, exchange, tick);
@@ -303,9 +303,9 @@ public final class QuartzSchedule {
         }
     }
 
-    /** The job has proposed the tick by the earlier plan. If that was outdated, the job's next check decides anew. */
-    private boolean isStillDue(Instant tick, Plan before, long repeatedAt) {
-        Plan present = plan;
+    /** The job has proposed the tick by the earlier timing. If that was outdated, the job's next check decides anew. */
+    private boolean isStillDue(Instant tick, Timing before, long repeatedAt) {
+        Timing present = timing;
         if (present.interval() != before.interval()) {
             return false;
         }
@@ -324,7 +324,7 @@ public final class QuartzSchedule {
             TriggerFiredBundle fired = new TriggerFiredBundle(
                     scheduler.getJobDetail(trigger.getJobKey()),
                     trigger,
-                    plan.calendar(),
+                    timing.calendar(),
                     false,
                     new Date(exchange.getClock().getCreated()),
                     Date.from(tick),

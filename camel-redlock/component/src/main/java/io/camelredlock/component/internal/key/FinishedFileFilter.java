@@ -9,32 +9,32 @@ import org.apache.camel.spi.IdempotentRepository;
  * Keeps finished files out of the listing of a folder with the idempotent read lock. Camel tries that lock only after it has
  * cut the listing to its limit, so finished files could fill every poll. Thread-safe.
  *
- * <p>This class wraps the endpoint's inProgressRepository, which has the last word on a listed file. A filter would also be
+ * <p>This class wraps the endpoint's inProgressRepository, which has the last word on a listed file. Camel's option filter would also be
  * asked for done files, and for files that a later filter rejects.
  */
-final class UnfinishedFiles implements IdempotentRepository {
+final class FinishedFileFilter implements IdempotentRepository {
 
     private final IdempotentRepository inProgress;
     private final ListedFolder folder;
     private final Supplier<RepositoryKeys> keys;
 
-    private UnfinishedFiles(ListedFolder folder, Supplier<RepositoryKeys> keys) {
+    private FinishedFileFilter(ListedFolder folder, Supplier<RepositoryKeys> keys) {
         this.inProgress = folder.endpoint().getInProgressRepository();
         this.folder = folder;
         this.keys = keys;
     }
 
-    static boolean areListedBy(FolderOptions folder) {
-        return folder.get("inProgressRepository") instanceof UnfinishedFiles;
+    static boolean isInstalledIn(FolderOptions folder) {
+        return folder.get("inProgressRepository") instanceof FinishedFileFilter;
     }
 
     /** Wraps the endpoint's repository unless that is done, and returns the folder that the wrapper uses. */
-    static ListedFolder listIn(ListedFolder folder, Supplier<RepositoryKeys> keys) {
+    static ListedFolder installIn(ListedFolder folder, Supplier<RepositoryKeys> keys) {
         GenericFileEndpoint<?> endpoint = folder.endpoint();
-        if (endpoint.getInProgressRepository() instanceof UnfinishedFiles present) {
+        if (endpoint.getInProgressRepository() instanceof FinishedFileFilter present) {
             return present.folder;
         }
-        endpoint.setInProgressRepository(new UnfinishedFiles(folder, keys));
+        endpoint.setInProgressRepository(new FinishedFileFilter(folder, keys));
         return folder;
     }
 
