@@ -110,6 +110,15 @@ public final class CamelEngine {
         return routes;
     }
 
+    /** Runs the task on a route thread. A closed engine runs it here, because an exchange that never ends delays the stop. */
+    public void runOnRouteThread(Runnable task) {
+        try {
+            routes.execute(task);
+        } catch (RejectedExecutionException closed) {
+            task.run();
+        }
+    }
+
     /** Runs a task that asks consumers or repositories for their state, which may block, unless the engine is closed. */
     public void probe(Runnable task) {
         try {

@@ -41,13 +41,13 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
 
     private final Listing listing;
     private final @Nullable Lease path;
-    private final Surroundings repository;
+    private final RepositoryParts repository;
     private final AtomicBoolean routed = new AtomicBoolean();
     private volatile Once.@Nullable Claim processed;
     private volatile String markedKey;
 
     /** What a key needs of its repository. */
-    record Surroundings(RepositorySettings settings, CamelEngine engine, Once once, Endings endings) {}
+    record RepositoryParts(RepositorySettings settings, CamelEngine engine, Once once, Endings endings) {}
 
     /** A file as a poll has listed it. {@code unrouted} is a copy of its exchange, which no route changes. */
     private record Listing(FolderOptions folder, Exchange unrouted) {
@@ -88,7 +88,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             Exchange owner,
             Listing listing,
             @Nullable Lease path,
-            Surroundings repository) {
+            RepositoryParts repository) {
         super(key, claim, owner);
         this.markedKey = key;
         this.listing = listing;
@@ -102,7 +102,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
      * <p>The path comes first. Otherwise a member that is about to skip the file could hold its later key, just when the
      * worker wants to take that.
      */
-    static Optional<TakenKey> take(String key, Exchange owner, Surroundings repository) throws InterruptedException {
+    static Optional<TakenKey> take(String key, Exchange owner, RepositoryParts repository) throws InterruptedException {
         FolderOptions folder = FolderOptions.of(owner.getFromEndpoint()).orElseThrow();
         Once once = repository.once();
         if (folder.get("idempotentKey") == null) { // the key is the path
@@ -136,7 +136,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     }
 
     /** The path is relative, because members may mount the folder in different places. */
-    private static Optional<Lease> leasePath(Listing listing, Surroundings repository) throws InterruptedException {
+    private static Optional<Lease> leasePath(Listing listing, RepositoryParts repository) throws InterruptedException {
         RepositorySettings settings = repository.settings();
         Redlock redlock = repository.engine().redlock();
         String path =
@@ -240,12 +240,8 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
         try {
             boolean isMarked = later == null ? super.mark() : later.finish();
             if (!isMarked && path != null) { // another member may have listed the file under an earlier key
-                RepositorySettings settings = repository.settings();
-                repository
-                        .engine()
-                        .redlock()
-                        .marks(settings.name(), Duration.ofMillis(settings.retention()))
-                        .keepWriting(markedKey, 0, path);
+                Redlock redlock = repository.engine().redlock();
+                repository.settings().marksOn(redlock).keepWriting(markedKey, 0, path);
             }
             return isMarked;
         } finally {

@@ -12,7 +12,6 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.core.recipes.Once;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,9 +158,7 @@ public final class RepositoryKeys {
 
         @Override
         public Map<String, OptionalLong> readAll(List<String> keys) {
-            return locks.redlock()
-                    .marks(name(), Duration.ofMillis(settings.retention()))
-                    .readAll(keys);
+            return settings.marksOn(locks.redlock()).readAll(keys);
         }
     }
 
@@ -189,7 +186,7 @@ public final class RepositoryKeys {
     private boolean takePolled(String key, @Nullable Exchange owner) throws InterruptedException {
         if (owner != null && FolderOptions.ofLocalFile(owner).isPresent()) {
             Optional<TakenKey> file =
-                    FileKey.take(key, owner, new FileKey.Surroundings(settings, engine.get(), once(), endings));
+                    FileKey.take(key, owner, new FileKey.RepositoryParts(settings, engine.get(), once(), endings));
             file.ifPresent(own -> keep(own, owner));
             return file.isPresent();
         }

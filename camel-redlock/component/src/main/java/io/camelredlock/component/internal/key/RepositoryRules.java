@@ -69,7 +69,7 @@ record RepositoryRules(IdempotentRepository repository, long maxHold, RouteOutli
 
     /** A producer joins the transaction of a consumer that has the same connection factory. */
     private boolean isOwnBroker(Step.Target target) {
-        Endpoint source = Endpoints.sourceOf(outline.route());
+        Endpoint source = Endpoints.sourceOf(outline.route().getEndpoint());
         Object connections = option(source, "connectionFactory");
         return target.endpoint() == null
                 ? target.uri().startsWith(StringHelper.before(source.getEndpointUri(), ":") + ":")

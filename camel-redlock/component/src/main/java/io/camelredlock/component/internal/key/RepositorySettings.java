@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
+import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.Once;
 import java.time.Duration;
@@ -9,6 +10,10 @@ import java.time.Duration;
 public record RepositorySettings(String name, long retention, long maxHold, long timeout, boolean markAfterBlock) {
 
     public static final long DEFAULT_MAX_HOLD = 3_600_000;
+
+    Marks marksOn(Redlock redlock) {
+        return redlock.marks(name, Duration.ofMillis(retention));
+    }
 
     /** Throws {@link IllegalArgumentException} if an option is invalid. */
     Once on(Redlock redlock) {

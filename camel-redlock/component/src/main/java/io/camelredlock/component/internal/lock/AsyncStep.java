@@ -7,7 +7,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
@@ -19,18 +18,13 @@ import org.slf4j.MDC;
  * Resumes an exchange when its result arrives: on a route thread, or on the waiting thread if the step is synchronous.
  * Routes never run on the engine's threads. Thread-safe.
  *
- * <p>The engine delivers results directly to {@link #threads}, which saves a thread switch per step.
+ * <p>The engine delivers results directly to the thread that resumes the exchange, which saves a thread switch per step.
  */
 public final class AsyncStep {
 
     private static final Logger LOG = LoggerFactory.getLogger(AsyncStep.class);
 
     private AsyncStep() {}
-
-    /** The executor for results. Any thread may wake a synchronous step. */
-    static Executor threads(boolean synchronous, Executor routes) {
-        return synchronous ? Runnable::run : task -> runOn(routes, task);
-    }
 
     /**
      * Resumes the exchange now or later.
@@ -111,14 +105,6 @@ public final class AsyncStep {
             pending.cancel().run();
             Thread.currentThread().interrupt();
             exchange.setException(interrupted);
-        }
-    }
-
-    private static void runOn(Executor routes, Runnable task) {
-        try {
-            routes.execute(task);
-        } catch (RejectedExecutionException stopped) {
-            task.run(); // an exchange that never completes would delay the shutdown
         }
     }
 

@@ -12,7 +12,6 @@ import io.camelredlock.component.internal.work.ExchangeLock.HoldRules;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.component.internal.work.ShapeWarnings;
-import io.camelredlock.component.internal.work.WorkEnd;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
@@ -77,12 +76,13 @@ public final class ComponentLocks {
         return started.getAsBoolean();
     }
 
-    /** The executor on which a step receives its result. */
+    /** The executor on which a step receives its result. Any thread may wake a synchronous step. */
     Executor resultThreads(boolean synchronous) {
         if (!isStarted()) {
             throw new RejectedExecutionException("the redlock component is not started");
         }
-        return AsyncStep.threads(synchronous, engine.get().routes());
+        CamelEngine current = engine.get();
+        return synchronous ? Runnable::run : current::runOnRouteThread;
     }
 
     public Redlock redlock() {
@@ -130,8 +130,8 @@ public final class ComponentLocks {
     }
 
     /** Gives a new lease to the exchange, and sets the result headers. */
-    ExchangeLock hold(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
-        ExchangeLock lock = register(lease, purpose, settings);
+    public ExchangeLock hold(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
+        ExchangeLock lock = register(lease, purpose, rules(settings));
         give(lock, exchange);
         if (settings.getPermits() > 1
                 && settings instanceof Endpoint
@@ -155,11 +155,6 @@ public final class ComponentLocks {
         ExchangeLocks.add(lock, exchange);
         StepErrors.watch(exchange);
         ResultHeaders.acquired(exchange, lock.purpose().names(), lock);
-    }
-
-    /** Gives the lease of a tick to the exchange, and returns the work that must end before its release. */
-    public WorkEnd holdTick(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
-        return hold(exchange, lease, purpose, settings).beginWork(exchange);
     }
 
     private long heldByParts(List<String> names, Exchange part) {
@@ -195,10 +190,6 @@ public final class ComponentLocks {
         return lock::isCutShort;
     }
 
-    ExchangeLock register(Lease lease, LockPurpose purpose, LockSettings settings) {
-        return register(lease, purpose, rules(settings));
-    }
-
     /** Starts the time of minHold. */
     HoldRules rules(LockSettings settings) {
         return new HoldRules(
@@ -209,7 +200,7 @@ public final class ComponentLocks {
                 settings.isHoldUntilCommit());
     }
 
-    private ExchangeLock register(Lease lease, LockPurpose purpose, HoldRules rules) {
+    ExchangeLock register(Lease lease, LockPurpose purpose, HoldRules rules) {
         ExchangeLock lock = new ExchangeLock(lease, purpose, rules, engine, ticker(), () -> forget(lease));
         held.put(lease, lock);
         if (purpose.kind() == LockPurpose.Kind.PERMIT) {
@@ -304,10 +295,6 @@ public final class ComponentLocks {
         CompletableFuture<?> over = new CompletableFuture<>();
         engine.get().schedule(Duration.ofMillis(millis), () -> over.complete(null));
         return over;
-    }
-
-    static void releaseUnused(Lease lease) {
-        lease.releaseAsync();
     }
 
     public int held() {

@@ -16,7 +16,6 @@ import io.camelredlock.core.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,10 +49,10 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     StepResult.Pending adopt(LockCall call, Exchange exchange) {
         locks.redlock().check(call.request(locks.redlock(), settings));
         LockRules.refuseScopeOfOneCall(settings, exchange);
-        CompletableFuture<Lease> adopting = adopting(call, take(call.handoverHeader(), exchange.getMessage()));
+        CompletionStage<Lease> adopting = adopting(call, take(call.handoverHeader(), exchange.getMessage()));
         return new StepResult.Pending(
                 adopting.handleAsync((lease, failure) -> adopted(call, lease, failure), resultThreads),
-                () -> releaseOnArrival(adopting));
+                () -> adopting.thenAccept(Lease::releaseAsync));
     }
 
     private static void put(String text, String header, Message message) {
@@ -75,7 +74,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         return text;
     }
 
-    private CompletableFuture<Lease> adopting(LockCall call, String text) {
+    private CompletionStage<Lease> adopting(LockCall call, String text) {
         AtomicBoolean read = new AtomicBoolean();
         try {
             return locks.redlock().adoptAsync(text, handed -> {
@@ -103,7 +102,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     private StepResult adopted(LockCall call, @Nullable Lease lease, @Nullable Throwable failure) {
         return exchange -> {
             if (lease != null) {
-                ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), settings);
+                ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), locks.rules(settings));
                 ExchangeLocks.add(lock, exchange);
                 StepErrors.watch(exchange);
                 ResultHeaders.acquired(exchange, call.resources(), lock);
@@ -126,9 +125,5 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
                 ? " has another holder, which adopted or acquired it"
                 : " is no longer held: it was adopted and released, or not adopted in time";
         return new HandoverRefusedException(taken ? Reason.TAKEN : Reason.EXPIRED, call.resources() + cause, gone);
-    }
-
-    private static void releaseOnArrival(CompletionStage<Lease> adopting) {
-        adopting.thenAccept(ComponentLocks::releaseUnused);
     }
 }

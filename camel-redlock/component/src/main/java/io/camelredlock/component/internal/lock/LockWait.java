@@ -21,7 +21,7 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /** Asks Redis for a lock or a permit, and turns the answer into the result of the step. */
-public record LockWait(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
+record LockWait(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
     /** Never blocks. */
     StepResult.Pending begin(LockCall call, LeaseRequest request, Exchange exchange) {
@@ -92,9 +92,9 @@ public record LockWait(ComponentLocks locks, LockSettings settings, Executor res
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failed acquisition has nothing to release
-    public static void giveUp(CompletableFuture<Optional<Lease>> acquiring) {
+    private static void giveUp(CompletableFuture<Optional<Lease>> acquiring) {
         if (!acquiring.cancel(true)) {
-            acquiring.thenAccept(lease -> lease.ifPresent(ComponentLocks::releaseUnused)); // too late to cancel
+            acquiring.thenAccept(lease -> lease.ifPresent(Lease::releaseAsync)); // too late to cancel
         }
     }
 }

@@ -47,11 +47,7 @@ public final class EngineMonitor {
         Meters meters = hasMicrometer ? MicrometerMeters.in(context, label) : new Meters();
         CamelEngine engine = new CamelEngine(owner, options, meters);
         meters.watch(engine.redlock());
-        meters.watchHeldBack(engine.counters().heldBack()::get);
-        engine.counters().setListener(meters::watch);
-        engine.counters()
-                .jobs()
-                .setListener(name -> meters.watchJob(name, engine.counters().jobs()));
+        meters.watch(engine.counters());
         QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
         running = new Running(engine, meters, quorum, label);
         quorum.start();

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.engine.Counters;
-import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 
 /** The meters of one engine that need no Micrometer, which may be absent. Thread-safe. */
 public class Meters implements Metrics {
@@ -36,20 +34,14 @@ public class Meters implements Metrics {
     /** Registers the gauges of the engine. */
     void watch(Redlock redlock) {}
 
-    /** Registers the gauge of the exchanges that an outage holds back. */
-    void watchHeldBack(IntSupplier count) {}
+    /** Registers the meters of held-back exchanges, and those of each later counter and job. */
+    void watch(Counters counters) {}
 
     /** Registers the meters of a namespace. */
     public void watch(String namespace, BooleanSupplier leads, IntSupplier transitions, IntSupplier idleRoutes) {}
 
     /** Registers the gauge of how many namespaces this member should lead. */
     public void watchShare(IntSupplier share) {}
-
-    /** Registers a counter of ticks, duplicates, unwritten marks or moves. */
-    void watch(Counters.Event event, String name, LongSupplier count) {}
-
-    /** Registers the gauges of a scheduled job. */
-    void watchJob(String name, Jobs jobs) {}
 
     /** Removes all meters from the registry. */
     void close() {}

@@ -173,8 +173,10 @@ final class MicrometerMeters extends Meters {
     }
 
     @Override
-    void watchHeldBack(IntSupplier count) {
-        gauge("held.back", "Exchanges that wait for a lock because of an outage", tags, count::getAsInt);
+    void watch(Counters counters) {
+        gauge("held.back", "Exchanges that wait for a lock because of an outage", tags, counters.heldBack()::get);
+        counters.setListener(this::watchCounter);
+        counters.jobs().setListener(name -> watchJob(name, counters.jobs()));
     }
 
     @Override
@@ -182,8 +184,7 @@ final class MicrometerMeters extends Meters {
         gauge("balance.share", "Namespaces that this member should lead", tags, share::getAsInt);
     }
 
-    @Override
-    void watch(Counters.Event event, String name, LongSupplier count) {
+    private void watchCounter(Counters.Event event, String name, LongSupplier count) {
         Tags named = tags.and("name", name);
         switch (event) {
             case TICK_RAN -> counter("ticks", TICKS, named.and("result", "ran"), count);
@@ -196,8 +197,7 @@ final class MicrometerMeters extends Meters {
     }
 
     /** The gauges look the job up, because a route that is loaded again replaces it. */
-    @Override
-    void watchJob(String name, Jobs jobs) {
+    private void watchJob(String name, Jobs jobs) {
         Tags named = tags.and("name", name);
         Supplier<Optional<JobStatus>> job = () -> jobs.find(name).map(ScheduledJob::status);
         gauge("tick.finished.seconds", FINISHED, named, () -> seconds(job.get().flatMap(JobStatus::finished)));

@@ -5,7 +5,6 @@ import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.internal.cluster.ServiceSettings;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
-import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.routes.MasterRoute;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.time.Duration;
@@ -39,14 +38,15 @@ public record Leadership(String namespace, Supplier<OptionalLong> token) {
 
     static boolean governs(Route route) {
         return hasPolicy(route)
-                || (Endpoints.isMaster(route) && route.getCamelContext().hasService(ServiceSettings.class) != null);
+                || (NamespaceRoutes.isMaster(route)
+                        && route.getCamelContext().hasService(ServiceSettings.class) != null);
     }
 
     static Optional<Leadership> of(Route route) {
         if (route.getProperties().get(OF_POLICY) instanceof Leadership ofPolicy) {
             return Optional.of(ofPolicy);
         }
-        return Endpoints.isMaster(route) && MasterRoute.viewOf(route) instanceof RedlockClusterView view
+        return NamespaceRoutes.isMaster(route) && MasterRoute.viewOf(route) instanceof RedlockClusterView view
                 ? Optional.of(new Leadership(view.getNamespace(), view::fencingToken))
                 : Optional.empty();
     }
@@ -58,7 +58,7 @@ public record Leadership(String namespace, Supplier<OptionalLong> token) {
     public static void pauseBeforeRefusal(Route route) {
         if (NamespaceRoutes.stopsWithLeadership(route)
                 && ConsumerTable.profileOf(route.getEndpoint()).has(Trait.CAN_WAIT)) {
-            Object consumer = Endpoints.isMaster(route) ? MasterRoute.delegateOf(route) : route.getConsumer();
+            Object consumer = NamespaceRoutes.isMaster(route) ? MasterRoute.delegateOf(route) : route.getConsumer();
             Tasks.foregroundTask()
                     .withName("RedlockRefusal")
                     .withBudget(Budgets.iterationBudget()

@@ -9,34 +9,14 @@ import org.apache.camel.spi.ShutdownStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** A route that consumes from a queue, topic, folder or table. Thread-safe. */
-final class SourceRoute {
-
-    private final Route route;
-    private final OutageOutlook outlook;
-    private final Terms terms;
-    private final Origins origins;
+record SourceRoute(Route route, OutageOutlook outlook, Terms terms, Origins origins) {
 
     SourceRoute(Route route, OutageOutlook outlook) {
-        this.route = route;
-        this.outlook = outlook;
-        this.terms = new Terms(route, outlook.consumer());
-        this.origins = new Origins(route.getRouteId());
+        this(route, outlook, new Terms(route, outlook.consumer()), new Origins(route.getRouteId()));
     }
 
     boolean isOf(@Nullable Route other) {
         return route.equals(other);
-    }
-
-    OutageOutlook outlook() {
-        return outlook;
-    }
-
-    Terms terms() {
-        return terms;
-    }
-
-    Origins origins() {
-        return origins;
     }
 
     /** Returns how much longer the exchange may be held back. Call this on the thread of the step. */

@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.internal.outline.ConsumerProfile;
-import io.camelredlock.component.internal.routes.Endpoints;
 import io.camelredlock.component.internal.routes.MasterRoute;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.Map;
@@ -57,7 +56,7 @@ final class Terms {
         if (consumer.lossWhilePaused().isEmpty()) {
             return false;
         }
-        return Endpoints.isMaster(route)
+        return NamespaceRoutes.isMaster(route)
                 ? mayBePaused(MasterRoute.delegateOf(route))
                 : NamespaceRoutes.stopsWithLeadership(route) || mayBePaused(route.getConsumer());
     }

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.outline;
 
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.routes.Endpoints;
+import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ final class StartWarnings {
 
     static List<String> of(RouteOutline outline) {
         List<String> warnings = new ArrayList<>();
-        if (Endpoints.isMaster(outline.route())
+        if (NamespaceRoutes.isMaster(outline.route())
                 && Endpoints.isOf(outline.route().getEndpoint(), "kamelet")) {
             warnings.add("has a Kamelet behind master:, but Camel runs the source of a Kamelet on every member."
                     + " Put master: into the from of the Kamelet instead");

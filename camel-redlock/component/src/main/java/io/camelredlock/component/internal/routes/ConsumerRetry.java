@@ -105,9 +105,7 @@ public final class ConsumerRetry {
     }
 
     private boolean isWanted(MasterRoute master) {
-        return term.takesWork()
-                && master.runsUnder(term.view())
-                && !master.input().isStopping();
+        return term.takesWork() && master.runsUnder(term.view()) && !RouteStop.isDue(route);
     }
 
     private void attempt(MasterRoute master, @Nullable Object delegate, long nextPause) {

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.apache.camel.Component;
 import org.apache.camel.DelegateEndpoint;
 import org.apache.camel.Endpoint;
-import org.apache.camel.Route;
 import org.apache.camel.spi.InterceptSendToEndpoint;
 import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +35,6 @@ public final class Endpoints {
 
     private Endpoints() {}
 
-    /** Returns the endpoint from which the route really consumes. */
-    public static Endpoint sourceOf(Route route) {
-        return sourceOf(route.getEndpoint());
-    }
-
     /** Looks behind interceptors, {@code master:} and every other endpoint that only delegates, such as {@code cron:}. */
     public static Endpoint sourceOf(Endpoint endpoint) {
         Endpoint plain = withoutInterceptors(endpoint);
@@ -53,11 +47,6 @@ public final class Endpoints {
         return endpoint instanceof InterceptSendToEndpoint wrapper
                 ? withoutInterceptors(wrapper.getOriginalEndpoint())
                 : endpoint;
-    }
-
-    /** Whether the route begins with {@code master:}, under whatever name the application has registered it. */
-    public static boolean isMaster(Route route) {
-        return NamespaceRoutes.isMaster(route);
     }
 
     /**

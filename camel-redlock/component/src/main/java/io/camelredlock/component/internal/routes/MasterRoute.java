@@ -105,7 +105,7 @@ public final class MasterRoute implements Service, ShutdownAware {
     /** Camel's shutdown polls this until it returns 0. */
     @Override
     public int getPendingExchangesSize() {
-        if (input.isStopping() && input.isFinishing()) {
+        if (RouteStop.isDue(route) && input.isFinishing()) {
             input.advance();
         }
         return input.unfinished();

@@ -37,7 +37,8 @@ public final class NamespaceRoutes {
         return isMaster(route) || route.getRoutePolicyList().stream().anyMatch(NamespaceRoutes::isClusteredPolicy);
     }
 
-    static boolean isMaster(Route route) {
+    /** Whether the route begins with {@code master:}, under whatever name the application has registered it. */
+    public static boolean isMaster(Route route) {
         return HAS_MASTER && Master.isEndpoint(route.getEndpoint());
     }
 

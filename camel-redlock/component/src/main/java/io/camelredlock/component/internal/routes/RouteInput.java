@@ -49,10 +49,6 @@ final class RouteInput {
         adjust();
     }
 
-    boolean isStopping() {
-        return RouteStop.isDue(route);
-    }
-
     /** Takes effect at the next {@link #advance}. */
     void setGivingUp(boolean givingUp) {
         this.givingUp = givingUp;

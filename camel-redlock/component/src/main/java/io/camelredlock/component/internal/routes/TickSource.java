@@ -44,7 +44,9 @@ public record TickSource(
 
     /** Reads the route's options, and asks no scheduler. */
     public static Optional<TickSource> of(@Nullable Route route) {
-        if (route == null || !(route.getConsumer() instanceof DefaultConsumer consumer) || Endpoints.isMaster(route)) {
+        if (route == null
+                || !(route.getConsumer() instanceof DefaultConsumer consumer)
+                || NamespaceRoutes.isMaster(route)) {
             return Optional.empty();
         }
         Endpoint endpoint = consumer.getEndpoint();

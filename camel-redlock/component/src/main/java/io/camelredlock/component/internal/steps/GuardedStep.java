@@ -5,7 +5,6 @@ import io.camelredlock.component.internal.outage.TermCheck;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.routes.Handlers;
-import io.camelredlock.component.internal.routes.LockTransfer;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.MessageTransaction;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * MessageTransaction  learns of a transacted JMS message
  * ParallelParts       notes that a part is in a step           notes that it has left the step
  * WorkEnd                                                      settles the work that a send has handed on
- * LossCheck           fails an exchange that has lost a lock   LockTransfer takes back locks that a queue has refused
+ * LossCheck           fails an exchange that has lost a lock   ExchangeLocks takes back what a queue has refused
  * KeptLocks           notes the locks of the calling thread
  * SavedProperties     saves what LossCheck needs               restores what the step has removed
  * TermCheck           fails the item of a former leader        counts a failure after the term as a refusal
@@ -139,13 +138,11 @@ final class GuardedStep extends StepWrapper {
 
     private AsyncCallback keepingLocks(
             Exchange exchange, List<ExchangeLocks> locks, boolean isOrdinary, AsyncCallback callback) {
-        LockTransfer<?> transfer = isForFailures ? null : ExchangeLocks.beforeStep(exchange);
+        List<ExchangeLocks> owned = isForFailures ? List.of() : ExchangeLocks.beforeStep(exchange);
         SavedProperties saved = new SavedProperties(exchange, locks);
         return done -> {
             saved.restore(exchange);
-            if (transfer != null) {
-                transfer.afterStep(exchange);
-            }
+            owned.forEach(level -> level.afterStep(exchange));
             if (isOrdinary) {
                 Handlers.afterOrdinaryStep(exchange);
             }

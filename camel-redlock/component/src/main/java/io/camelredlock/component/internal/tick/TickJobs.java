@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,26 +98,17 @@ public final class TickJobs {
             engine.repeat(
                     engine.redlock().options().ttl(),
                     "check the scheduled jobs",
-                    () -> offTimer(engine, () -> upkeepAgain(engine, context)));
+                    () -> engine.runOnRouteThread(() -> upkeepAgain(engine, context)));
         }
         if (!isUpkeepDue) {
             isUpkeepDue = true;
-            engine.schedule(SCAN_DELAY, () -> offTimer(engine, () -> upkeep(engine, context)));
+            engine.schedule(SCAN_DELAY, () -> engine.runOnRouteThread(() -> upkeep(engine, context)));
         }
     }
 
     private synchronized void upkeepAgain(CamelEngine engine, CamelContext context) {
         if (engine.equals(engineOfUpkeep)) {
             upkeepSoon(engine, context);
-        }
-    }
-
-    /** Runs the task on a thread that may block. After the engine has closed, the timer has nothing else to do. */
-    static void offTimer(CamelEngine engine, Runnable task) {
-        try {
-            engine.routes().execute(task);
-        } catch (RejectedExecutionException closed) {
-            task.run();
         }
     }
 
@@ -241,7 +231,9 @@ public final class TickJobs {
         JobStatus status = job.recipe().status();
         Instant now = Instant.ofEpochMilli(job.engine().redlock().ticker().wallMillis());
         if (status.due().filter(due -> !due.isAfter(now)).isPresent()) {
-            way.firings().latest(now).ifPresent(tick -> offTimer(job.engine(), () -> fire(job, way.source(), tick)));
+            way.firings()
+                    .latest(now)
+                    .ifPresent(tick -> job.engine().runOnRouteThread(() -> fire(job, way.source(), tick)));
         }
     }
 

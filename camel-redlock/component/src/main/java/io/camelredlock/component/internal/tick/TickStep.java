@@ -166,7 +166,7 @@ public final class TickStep implements EndpointStep {
             engine.schedule(
                     Collections.min(List.of(SUSPECT_DEADLOCK, request.timeout().dividedBy(2))), () -> {
                         if (!turn.isDone()) {
-                            TickJobs.offTimer(engine, endOfKept);
+                            engine.runOnRouteThread(endOfKept);
                         }
                     });
         }
@@ -206,7 +206,11 @@ public final class TickStep implements EndpointStep {
             jobs.running().remove(resource, run);
         };
         LockPurpose purpose = new LockPurpose(LockPurpose.Kind.TICK, List.of(resource), ending);
-        jobs.running().add(resource, run, locks.holdTick(exchange, run.lease(), purpose, settings));
+        jobs.running()
+                .add(
+                        resource,
+                        run,
+                        locks.hold(exchange, run.lease(), purpose, settings).beginWork(exchange));
     }
 
     /** Asks the nodes for the holder after a timeout, because the status of the job names only a member that has begun a run. */
@@ -252,7 +256,7 @@ public final class TickStep implements EndpointStep {
                 return;
             }
             if (stopping.getAsBoolean()) {
-                TickJobs.offTimer(engine, action);
+                engine.runOnRouteThread(action);
             } else {
                 atStop(engine, stopping, over, action);
             }

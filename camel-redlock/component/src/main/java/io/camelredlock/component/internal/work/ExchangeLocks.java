@@ -5,7 +5,6 @@ import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.internal.routes.Copies;
 import io.camelredlock.component.internal.routes.ExchangeState;
 import io.camelredlock.component.internal.routes.Handlers;
-import io.camelredlock.component.internal.routes.LockTransfer;
 import io.camelredlock.component.internal.work.LockEntries.LockEntry;
 import io.camelredlock.core.Lease;
 import java.util.ArrayList;
@@ -34,6 +33,8 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
 
     /** The locks of the exchange first, and then those of its originals. */
     private static final ExchangeState<List<ExchangeLocks>> SEEN = new ExchangeState<>("CamelRedlockHolds");
+
+    private static final ExchangeState<ExchangeLocks> PASSED_ON = new ExchangeState<>("CamelRedlockPassedOn");
 
     private final LockSet held = new LockSet();
     private final String exchangeId;
@@ -219,7 +220,7 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
         }
         Object original = copy.getProperty(ExchangePropertyKey.CORRELATION_ID);
         return seenBy(copy).stream()
-                .filter(level -> level.exchangeId.equals(original) && !LockTransfer.hasPassedOn(level, copy))
+                .filter(level -> level.exchangeId.equals(original) && !level.equals(PASSED_ON.get(copy)))
                 .flatMap(level -> level.held.touching(names).stream())
                 .toList();
     }
@@ -232,11 +233,29 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
                         : "");
     }
 
-    /** Records which locks the exchange owns before a step. */
-    public static LockTransfer<ExchangeLocks> beforeStep(Exchange exchange) {
+    /** Returns the locks that the exchange owns before a step. Call {@link #afterStep} on each. */
+    public static List<ExchangeLocks> beforeStep(Exchange exchange) {
         List<ExchangeLocks> owned = new ArrayList<>(seenBy(exchange));
         owned.removeIf(level -> !level.isOwnedBy(exchange));
-        return new LockTransfer<>(owned, ExchangeLocks::isOwnedBy);
+        return owned;
+    }
+
+    /**
+     * Returns the locks to the exchange if a step took them and then failed. A full seda queue does that, at least up to
+     * Camel 4.22: it takes the completions of an exchange before it rejects the exchange.
+     */
+    public void afterStep(Exchange exchange) {
+        if (isOwnedBy(exchange)) {
+            return;
+        }
+        Exception failure = exchange.getException();
+        if (failure == null) {
+            PASSED_ON.set(exchange, this);
+        } else if (!equals(PASSED_ON.get(exchange))
+                && exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != failure) {
+            // If the failure was caught, its handler has passed the locks on.
+            exchange.getExchangeExtension().addOnCompletion(this);
+        }
     }
 
     private boolean isOwnedBy(Exchange exchange) {
