@@ -5,10 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.LockNotAcquiredException;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.LockTakenException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.ThreadLocks;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +33,7 @@ final class ReentryIT extends OneShop {
     private static final List<String> ALL = List.of("annotation", "use", "lock", "step");
 
     static Stream<Arguments> nested() {
-        return ALL.stream().flatMap(outer -> CALLS.stream().map(inner -> Arguments.of(outer, inner)));
+        return Stream.concat(ALL.stream(), Stream.of("policy")).flatMap(outer -> CALLS.stream().map(inner -> Arguments.of(outer, inner)));
     }
 
     static Stream<Arguments> inARow() {
@@ -53,7 +60,7 @@ final class ReentryIT extends OneShop {
         shop.inTransaction(() -> {
             nested.run();
             assertThat(shop.key(a).isPresent())
-                    .isEqualTo(outer.equals("step") || List.of(outer, inner).contains("annotation"));
+                    .isEqualTo(!CALLS.contains(outer) || List.of(outer, inner).contains("annotation"));
         });
 
         assertThat(shop.rows(a)).isEqualTo(2);
@@ -164,6 +171,70 @@ final class ReentryIT extends OneShop {
         shop.under("acquire", a, this::assertMethodIsRefused);
         shop.orders.limited(a, this::assertMethodIsRefused);
         shop.under("permit", a, this::assertMethodIsRefused);
+    }
+
+    @Test
+    void aTickIsNeverReentered() {
+        shop.under("tick", a, () -> {
+            assertMethodIsRefused();
+            shop.write(a);
+        });
+        assertThat(shop.rows(a)).isOne();
+    }
+
+    @Test
+    void aLossDoesNotAbortACallThatHasReturned() {
+        CompletableFuture<?> inner = new CompletableFuture<>();
+        CompletableFuture<?> outer = new CompletableFuture<>();
+        assertThatThrownBy(() -> shop.redlock.use(shop.request(a), (lease, signal) -> {
+            shop.redlock.use(shop.request(a), (same, innerSignal) -> {
+                innerSignal.onAbort(() -> inner.complete(null));
+                return true;
+            });
+            signal.onAbort(() -> outer.complete(null)); // The listeners of a lease run in order.
+            shop.loseLocks();
+            return true;
+        })).isInstanceOf(LeaseLostException.class);
+
+        Shop.soon().until(() -> outer.isDone() && shop.redlock.hasQuorum());
+        assertThat(inner).isNotDone();
+    }
+
+    @Test
+    void theWaitForALoanCountsTowardsTheTimeout() throws Exception {
+        List<Duration> leftForRedis = new ArrayList<>();
+        try (Redlock engine = Shop.connect(nodes.addresses())) {
+            Shop.soon().until(engine::hasQuorum);
+            assertThat(shop.other.acquire(shop.request(b).autoExtend(true))).isPresent();
+            engine.threadLocks().attach(new BusyHost(leftForRedis));
+            LeaseRequest request = shop.request(b).timeout(Duration.ofMillis(200));
+
+            assertThat(engine.use(request, (lease, signal) -> true)).isEmpty();
+            assertThatThrownBy(() -> engine.threadLocks().enter(request)).isInstanceOf(LockTakenException.class);
+        }
+        assertThat(leftForRedis).hasSize(2).containsOnly(Duration.ofMillis(1));
+    }
+
+    /** Waits in vain for a lock that it has lent. The engine shows it each request that then goes to Redis. */
+    private record BusyHost(List<Duration> leftForRedis) implements ThreadLocks.Host {
+
+        @Override
+        public boolean isInTransaction() {
+            return false;
+        }
+
+        @Override
+        public Optional<ThreadLocks.Loan> lend(LeaseRequest request) {
+            return new CompletableFuture<Optional<ThreadLocks.Loan>>()
+                    .completeOnTimeout(Optional.empty(), request.timeout().toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+
+        @Override
+        public boolean holds(LeaseRequest request) {
+            leftForRedis.add(request.timeout());
+            return false;
+        }
     }
 
     private void assertMethodIsRefused() {

@@ -3,6 +3,7 @@ package io.camelredlock.springboot.lock;
 
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
@@ -73,6 +74,10 @@ final class Shop implements AutoCloseable {
                     .process(exchange ->
                             exchange.getMessage().getBody(Runnable.class).run());
             from("direct:step").to("direct:lock", "direct:work");
+RedlockPolicy policy = new RedlockPolicy();
+policy.setResource("order-${header.id}");
+from("direct:policy").policy(policy).to("direct:work");
+from("direct:tick").to("redlock:tick?lockName=order-${header.id}&operation=oncePerTick&period=36500d").to("direct:work");
             from("direct:early")
                     .toD("redlock:order-${header.id}?holdUntilCommit=false")
                     .to("direct:work")

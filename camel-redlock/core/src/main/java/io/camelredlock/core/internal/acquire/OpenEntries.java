@@ -149,7 +149,8 @@ final class OpenEntries {
         public void close() {
             if (closing.compareAndSet(false, true)) {
                 try {
-                    hold.leave(need);
+                    signal.end();
+hold.leave(need);
                 } finally {
                     open.remove(this);
                     closed.complete(null);

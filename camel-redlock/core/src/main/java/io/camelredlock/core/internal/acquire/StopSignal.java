@@ -21,6 +21,7 @@ final class StopSignal implements AbortSignal {
     private final UserCallbacks callbacks;
     private final CompletableFuture<?> stop = new CompletableFuture<>();
     private volatile boolean stopWasSeen;
+    private volatile boolean endedBeforeLoss;
 
     StopSignal(Lease lease, UserCallbacks callbacks) {
         this.lease = lease;
@@ -29,6 +30,11 @@ final class StopSignal implements AbortSignal {
 
     void fire() {
         stop.complete(null);
+    }
+
+    /** A re-entered lease outlives the call, whose actions must not run at a later loss. */
+    void end() {
+        endedBeforeLoss = lease.isValid();
     }
 
     /** Work that has not noticed the stop has run to its end, so its result stands. */
@@ -67,7 +73,11 @@ final class StopSignal implements AbortSignal {
                 action.run();
             }
         };
-        lease.addListener((lost, loss) -> once.run());
+        lease.addListener((lost, loss) -> {
+if (!endedBeforeLoss) {
+once.run();
+}
+});
         Guard.whenDone(stop, (fired, never) -> {
             stopWasSeen = true;
             callbacks.newQueue(lease).add(once);

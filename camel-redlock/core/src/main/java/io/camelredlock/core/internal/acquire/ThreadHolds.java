@@ -36,6 +36,7 @@ public final class ThreadHolds implements ThreadLocks {
 
     private final AcquireCalls acquisitions;
     private final OpenEntries entries;
+    private final Ticker ticker;
     private final Map<Hold.Key, Hold> holds = new ConcurrentHashMap<>();
 
     /** The leases that a thread has acquired but never re-enters. They serve only the warnings. */
@@ -46,6 +47,7 @@ public final class ThreadHolds implements ThreadLocks {
 
     public ThreadHolds(AcquireCalls acquisitions, Ticker ticker) {
         this.acquisitions = acquisitions;
+this.ticker = ticker;
         this.entries = new OpenEntries(acquisitions.callbacks(), ticker);
     }
 
@@ -68,19 +70,21 @@ public final class ThreadHolds implements ThreadLocks {
 
     @Override
     public List<Entry> enter(LeaseRequest request) throws InterruptedException {
-        List<Entry> entered = new ArrayList<>();
+        long began = ticker.nanos();
+List<Entry> entered = new ArrayList<>();
         List<Resource> missing = new ArrayList<>();
         try {
             for (Resource resource : request.resources()) {
-                reenter(part(request, List.of(resource)), Hold.Need.CALL)
+                reenter(part(request, List.of(resource)), Hold.Need.CALL, began)
                         .ifPresentOrElse(entered::add, () -> missing.add(resource));
             }
             if (!missing.isEmpty()) {
                 AtomicReference<String> holder = new AtomicReference<>();
-                Lease lease = await(part(request, missing), holder::set)
+                Lease lease = await(rest(part(request, missing), began), holder::set)
                         .orElseThrow(() -> new LockTakenException(
                                 missing.stream().map(Resource::name).toList(), Optional.ofNullable(holder.get())));
-                entered.add(own(lease, Hold.Need.CALL));
+                // The framework knows better whether its lock ends before a commit, and what to advise.
+entered.add(own(lease, Hold.Need.CALL, released -> {}));
             }
             return entered;
         } catch (InterruptedException | RuntimeException | Error failure) {
@@ -93,27 +97,34 @@ public final class ThreadHolds implements ThreadLocks {
         return new LeaseRequest(resources, all.ttl(), all.timeout(), all.retryCount(), all.autoExtend(), all.maxHold());
     }
 
+    /** All waits of a call share its timeout. A millisecond remains, because zero means a call that never waits. */
+    private LeaseRequest rest(LeaseRequest request, long began) {
+        long spent = Math.min(Duration.ofNanos(ticker.nanos() - began).toMillis(), request.timeout().toMillis() - 1);
+        return spent > 0 ? request.timeout(request.timeout().minusMillis(spent)) : request;
+    }
+
     /** Enters one lease that has all the resources. */
     Optional<Entry> enterOne(LeaseRequest request, Hold.Need need) throws InterruptedException {
-        Optional<Entry> again = reenter(request, need);
-        return again.isPresent() ? again : await(request, holder -> {}).map(lease -> own(lease, need));
+        long began = ticker.nanos();
+Optional<Entry> again = reenter(request, need, began);
+        return again.isPresent() ? again : await(rest(request, began), holder -> {}).map(lease -> own(lease, need, warnings::atRelease));
     }
 
     /** The same for a request that does not wait, whether or not the thread is interrupted. */
     Optional<Entry> tryEnterOne(LeaseRequest request, Hold.Need need) {
-        return reenter(request, need)
-                .or(() -> acquisitions.uninterruptibly(request).map(lease -> own(lease, need)));
+        return reenter(request, need, ticker.nanos())
+                .or(() -> acquisitions.uninterruptibly(request).map(lease -> own(lease, need, warnings::atRelease)));
     }
 
-    private Optional<Entry> reenter(LeaseRequest request, Hold.Need need) {
+    private Optional<Entry> reenter(LeaseRequest request, Hold.Need need, long began) {
         if (request.resources().get(0).space() != Resource.Space.LOCK) {
             return Optional.empty();
         }
         return mine(request)
                 .filter(Hold::isRunning)
                 .flatMap(hold -> entries.enter(hold, need))
-                .or(() -> host.lend(request).map(loan -> enterLoan(loan, request, need)))
-                .or(() -> keptAndIdle(request).flatMap(hold -> entries.enter(hold, need)));
+                .or(() -> host.lend(rest(request, began)).map(loan -> enterLoan(loan, request, need)))
+                .or(() -> keptAndIdle(rest(request, began)).flatMap(hold -> entries.enter(hold, need)));
     }
 
     private Entry enterLoan(Loan loan, LeaseRequest request, Hold.Need need) {
@@ -165,11 +176,11 @@ public final class ThreadHolds implements ThreadLocks {
         return acquisitions.interruptibly(request, refusedBy);
     }
 
-    private Entry own(Lease lease, Hold.Need need) {
-        return entries.enter(hold(lease, last -> release(lease, last)), need).orElseThrow();
+    private Entry own(Lease lease, Hold.Need need, Consumer<Lease> warn) {
+        return entries.enter(hold(lease, last -> release(lease, last, warn)), need).orElseThrow();
     }
 
-    private void release(Lease lease, Hold.Need last) {
+    private void release(Lease lease, Hold.Need last, Consumer<Lease> warn) {
         if (last == Hold.Need.COMMIT
                 && lease.loss().filter(Losses::isUnexpected).isPresent()) {
             lease.releaseAsync(); // In an outage, a transaction would wait one node timeout for each of its locks.
@@ -177,7 +188,7 @@ public final class ThreadHolds implements ThreadLocks {
         }
         lease.close();
         if (last == Hold.Need.CALL || last == Hold.Need.LOCK) {
-            warnings.atRelease(lease);
+            warn.accept(lease);
         }
     }
 
