@@ -33,7 +33,8 @@ final class ReentryIT extends OneShop {
     private static final List<String> ALL = List.of("annotation", "use", "lock", "step");
 
     static Stream<Arguments> nested() {
-        return Stream.concat(ALL.stream(), Stream.of("policy")).flatMap(outer -> CALLS.stream().map(inner -> Arguments.of(outer, inner)));
+        return Stream.concat(ALL.stream(), Stream.of("policy"))
+                .flatMap(outer -> CALLS.stream().map(inner -> Arguments.of(outer, inner)));
     }
 
     static Stream<Arguments> inARow() {
@@ -187,14 +188,15 @@ final class ReentryIT extends OneShop {
         CompletableFuture<?> inner = new CompletableFuture<>();
         CompletableFuture<?> outer = new CompletableFuture<>();
         assertThatThrownBy(() -> shop.redlock.use(shop.request(a), (lease, signal) -> {
-            shop.redlock.use(shop.request(a), (same, innerSignal) -> {
-                innerSignal.onAbort(() -> inner.complete(null));
-                return true;
-            });
-            signal.onAbort(() -> outer.complete(null)); // The listeners of a lease run in order.
-            shop.loseLocks();
-            return true;
-        })).isInstanceOf(LeaseLostException.class);
+                    shop.redlock.use(shop.request(a), (same, innerSignal) -> {
+                        innerSignal.onAbort(() -> inner.complete(null));
+                        return true;
+                    });
+                    signal.onAbort(() -> outer.complete(null)); // The listeners of a lease run in order.
+                    shop.loseLocks();
+                    return true;
+                }))
+                .isInstanceOf(LeaseLostException.class);
 
         Shop.soon().until(() -> outer.isDone() && shop.redlock.hasQuorum());
         assertThat(inner).isNotDone();

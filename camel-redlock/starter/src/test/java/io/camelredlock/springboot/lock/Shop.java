@@ -74,10 +74,12 @@ final class Shop implements AutoCloseable {
                     .process(exchange ->
                             exchange.getMessage().getBody(Runnable.class).run());
             from("direct:step").to("direct:lock", "direct:work");
-RedlockPolicy policy = new RedlockPolicy();
-policy.setResource("order-${header.id}");
-from("direct:policy").policy(policy).to("direct:work");
-from("direct:tick").to("redlock:tick?lockName=order-${header.id}&operation=oncePerTick&period=36500d").to("direct:work");
+            RedlockPolicy policy = new RedlockPolicy();
+            policy.setResource("order-${header.id}");
+            from("direct:policy").policy(policy).to("direct:work");
+            from("direct:tick")
+                    .to("redlock:tick?lockName=order-${header.id}&operation=oncePerTick&period=36500d")
+                    .to("direct:work");
             from("direct:early")
                     .toD("redlock:order-${header.id}?holdUntilCommit=false")
                     .to("direct:work")

@@ -150,7 +150,7 @@ final class OpenEntries {
             if (closing.compareAndSet(false, true)) {
                 try {
                     signal.end();
-hold.leave(need);
+                    hold.leave(need);
                 } finally {
                     open.remove(this);
                     closed.complete(null);

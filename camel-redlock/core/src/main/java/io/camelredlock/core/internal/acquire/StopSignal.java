@@ -74,10 +74,10 @@ final class StopSignal implements AbortSignal {
             }
         };
         lease.addListener((lost, loss) -> {
-if (!endedBeforeLoss) {
-once.run();
-}
-});
+            if (!endedBeforeLoss) {
+                once.run();
+            }
+        });
         Guard.whenDone(stop, (fired, never) -> {
             stopWasSeen = true;
             callbacks.newQueue(lease).add(once);

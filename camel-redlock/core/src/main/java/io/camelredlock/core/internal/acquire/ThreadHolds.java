@@ -47,7 +47,7 @@ public final class ThreadHolds implements ThreadLocks {
 
     public ThreadHolds(AcquireCalls acquisitions, Ticker ticker) {
         this.acquisitions = acquisitions;
-this.ticker = ticker;
+        this.ticker = ticker;
         this.entries = new OpenEntries(acquisitions.callbacks(), ticker);
     }
 
@@ -71,7 +71,7 @@ this.ticker = ticker;
     @Override
     public List<Entry> enter(LeaseRequest request) throws InterruptedException {
         long began = ticker.nanos();
-List<Entry> entered = new ArrayList<>();
+        List<Entry> entered = new ArrayList<>();
         List<Resource> missing = new ArrayList<>();
         try {
             for (Resource resource : request.resources()) {
@@ -84,7 +84,7 @@ List<Entry> entered = new ArrayList<>();
                         .orElseThrow(() -> new LockTakenException(
                                 missing.stream().map(Resource::name).toList(), Optional.ofNullable(holder.get())));
                 // The framework knows better whether its lock ends before a commit, and what to advise.
-entered.add(own(lease, Hold.Need.CALL, released -> {}));
+                entered.add(own(lease, Hold.Need.CALL, released -> {}));
             }
             return entered;
         } catch (InterruptedException | RuntimeException | Error failure) {
@@ -99,15 +99,19 @@ entered.add(own(lease, Hold.Need.CALL, released -> {}));
 
     /** All waits of a call share its timeout. A millisecond remains, because zero means a call that never waits. */
     private LeaseRequest rest(LeaseRequest request, long began) {
-        long spent = Math.min(Duration.ofNanos(ticker.nanos() - began).toMillis(), request.timeout().toMillis() - 1);
+        long spent = Math.min(
+                Duration.ofNanos(ticker.nanos() - began).toMillis(),
+                request.timeout().toMillis() - 1);
         return spent > 0 ? request.timeout(request.timeout().minusMillis(spent)) : request;
     }
 
     /** Enters one lease that has all the resources. */
     Optional<Entry> enterOne(LeaseRequest request, Hold.Need need) throws InterruptedException {
         long began = ticker.nanos();
-Optional<Entry> again = reenter(request, need, began);
-        return again.isPresent() ? again : await(rest(request, began), holder -> {}).map(lease -> own(lease, need, warnings::atRelease));
+        Optional<Entry> again = reenter(request, need, began);
+        return again.isPresent()
+                ? again
+                : await(rest(request, began), holder -> {}).map(lease -> own(lease, need, warnings::atRelease));
     }
 
     /** The same for a request that does not wait, whether or not the thread is interrupted. */
@@ -177,7 +181,8 @@ Optional<Entry> again = reenter(request, need, began);
     }
 
     private Entry own(Lease lease, Hold.Need need, Consumer<Lease> warn) {
-        return entries.enter(hold(lease, last -> release(lease, last, warn)), need).orElseThrow();
+        return entries.enter(hold(lease, last -> release(lease, last, warn)), need)
+                .orElseThrow();
     }
 
     private void release(Lease lease, Hold.Need last, Consumer<Lease> warn) {

@@ -37,10 +37,12 @@ final class LockInterceptor implements MethodInterceptor {
     private record EnginePermits(Redlock engine, Permits permits) {}
 
     private final LockedMethods methods;
+    private final UnreportedTransactions unreported;
     private final Map<Integer, EnginePermits> permits = new ConcurrentHashMap<>();
 
-    LockInterceptor(LockedMethods methods) {
+    LockInterceptor(LockedMethods methods, UnreportedTransactions unreported) {
         this.methods = methods;
+        this.unreported = unreported;
     }
 
     @Override
@@ -56,6 +58,7 @@ final class LockInterceptor implements MethodInterceptor {
         LeaseRequest request = method.request(engine, call.getArguments());
         List<String> names = request.resources().stream().map(Resource::name).toList();
         if (method.permits() == 1) {
+            unreported.warnIfOpen(method);
             List<ThreadLocks.Entry> entries =
                     await(method, () -> engine.threadLocks().enter(request));
             return run(call, new MethodLocks(tokens(names, entries), entries, false));
