@@ -241,6 +241,7 @@ public class RedlockPolicy implements Policy, LockSettings, LockPolicy {
         this.holdUntilCommit = holdUntilCommit;
     }
 
+    @Override
     public boolean isSynchronous() {
         return synchronous;
     }
