@@ -208,14 +208,17 @@ public final class Referee {
         return findings;
     }
 
-    private static String classPath(Pass with) {
+    private static String classPath(Pass with) throws IOException {
         Set<Path> ours = Set.of(jarOf(RedlockComponent.class), jarOf(JedisRedlock.class), jarOf(Redlock.class));
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toAbsolutePath())
-                .filter(entry -> with != Pass.BARE || !ours.contains(entry))
-                .map(entry -> entry.equals(jarOf(ContextTestSupport.class)) ? UNPACKED : entry)
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+        List<String> entries = new ArrayList<>();
+        for (String written : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            // The class loader resolves symbolic links, and the local repository may have some.
+            Path entry = Path.of(written).toRealPath();
+            if (with != Pass.BARE || !ours.contains(entry)) {
+                entries.add((entry.equals(jarOf(ContextTestSupport.class)) ? UNPACKED : entry).toString());
+            }
+        }
+        return String.join(File.pathSeparator, entries);
     }
 
     private static Path jarOf(Class<?> type) {
