@@ -100,6 +100,11 @@ class ConsumerTableTest {
     }
 
     private static @Nullable Object defaultOf(String uri, String name) {
+        if (uri.startsWith("paho:")
+                && name.equals("manualAcksEnabled")
+                && CATALOG.getCatalogVersion().startsWith("4.14.")) {
+            return null; // That release lacks the option, so the row warns of every such consumer.
+        }
         return componentOf(uri).getEndpointOptions().stream()
                 .filter(option -> option.getName().equals(name))
                 .findFirst()
