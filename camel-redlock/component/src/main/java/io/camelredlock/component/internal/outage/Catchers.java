@@ -97,8 +97,11 @@ record Catchers(CamelContext context, List<Step> steps) {
 
     /** A predicate cannot be asked without an exchange, so all but Camel's own forms of false may hold. */
     private static boolean mayHold(Object predicate) {
-        Object never = new OnExceptionDefinition().handled(false).getHandledPolicy(); // shows its value only as text
-        return !(never.getClass().isInstance(predicate) && never.toString().equals(predicate.toString()))
+        // On Camel 4.18 this predicate shows its value only as text. Camel 4.22 keeps a constant in the model instead.
+        Object never = new OnExceptionDefinition().handled(false).getHandledPolicy();
+        return !(never != null
+                        && never.getClass().isInstance(predicate)
+                        && never.toString().equals(predicate.toString()))
                 && Definitions.textOf(predicate)
                         .filter(text -> text.strip().equalsIgnoreCase("false"))
                         .isEmpty();

@@ -97,7 +97,7 @@ public final class Definitions {
             return Optional.ofNullable(((ExpressionDefinition) expression).getExpression());
         }
         return expression instanceof ExpressionDefinition wrapper
-                ? textOf(wrapper.getExpressionValue())
+                ? textOf(wrapper.getExpressionValue() != null ? wrapper.getExpressionValue() : wrapper.getPredicate())
                 : Optional.empty();
     }
 }
