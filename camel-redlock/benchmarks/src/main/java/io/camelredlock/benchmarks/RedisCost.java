@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /**
- * What each client costs its own Redis. The settings {@code parts=memory,lock,extend,idle}, {@code servers=plain,evicting}
+ * Measures what each client costs its own Redis. The settings {@code parts=memory,lock,extend,idle}, {@code servers=plain,evicting}
  * and {@code clients=camel-redlock,baseline,Redisson} select what runs.
  *
  * <p>The evicting server has {@code volatile-lru}, and has evicted cache entries before the measurement. It evicts none
@@ -182,7 +182,7 @@ final class RedisCost {
                 "leases still held",
                 1,
                 side -> side.node().keys("*").stream()
-                        .filter(key -> !key.startsWith("redlock-"))
+                        .filter(key -> !key.startsWith("redlock-") && !key.endsWith(":meta"))
                         .count());
     }
 
