@@ -4,7 +4,8 @@
 --           c fencing counter, m holder, x node time at which the grant ends, v the latest end of a grant that was not released,
 --           f the token that an operator removed, g the v that an operator caused, w whether a crowd waits (see release.lua)
 --         then the keys of the node, if used: 1 its configuration  2 its ledger  3 the marker of its data
--- ARGV    1 accepted fingerprints, see config.lua  2 longest ttl, ms  3 number of commands  4 resources per command
+-- ARGV    1 accepted fingerprints, see config.lua; behind a proxy, which takes no second key, the name of the ledger instead
+--         2 longest ttl, ms  3 number of commands  4 resources per command
 --         5 keys per command  6 arguments per command; then the arguments that the commands share; then those of each command
 -- Result  one string, which is cheaper than a list: OK, the node's time in ms (under a seal followed by '/' and since, see seal.lua),
 --         its marker or '-', 0, and a line for each command that did not simply succeed: its position from 1, the verdict, whether a

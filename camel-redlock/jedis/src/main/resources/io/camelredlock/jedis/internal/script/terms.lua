@@ -26,6 +26,8 @@ local function renewConfig()
     end
     serve(config, theirs, configLeft, longest, hasMeta and since and ledger)
     isConfigRenewed = true
+  elseif not config then -- nor does one behind a proxy, and others may reach this server directly
+    redis.pcall('HDEL', ARGV[1], 'since')
   end
 end
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** What the ledger and the seal do on a real server, beyond what {@code ModelAgainstRedisIT} compares (S-G). */
@@ -100,12 +101,16 @@ final class LedgerIT {
                 .isEqualTo(8);
     }
 
-    @Test
-    void aMemberWithoutHashesBreaksTheSeal() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberWithoutHashesBreaksTheSeal(boolean isBehindProxy) {
         seal();
         try (PassiveSession classic = session(
-                Engines.at(redis.address()),
-                RedlockOptions.builder().takeover(Takeover.CLASSIC).fencing(false))) {
+                Engines.at(redis.address()).proxy(isBehindProxy),
+                RedlockOptions.builder()
+                        .takeover(Takeover.CLASSIC)
+                        .fencing(false)
+                        .notifications(false))) {
             assertThat(classic.ask(acquire("a", token(1))).outcome()).isEqualTo(Outcome.GRANTED);
         }
 
