@@ -16,9 +16,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Pairs of acquire and release by each client: 32 callers on the loopback, one caller over slow links, and with failed nodes. */
+/** Pairs of acquire and release by each client: 1, 8 and 32 callers on the loopback, one caller over slow links, and with failed nodes. */
 final class Pairs {
 
+    private static final int FEW = 8;
     private static final int MANY = 32;
     private static final Duration EACH_WAY = Duration.ofNanos(250_000);
     private static final Duration LAP = Duration.ofMillis(400);
@@ -46,6 +47,12 @@ final class Pairs {
         }
         ClientProcess.nodeRedlock().ifPresent(clients::add);
         clients.forEach(this::warmUp);
+        for (int count : new int[] {1, 3}) {
+            try (RedisNodes nodes = RedisNodes.start(count)) {
+                compete(nodes, nodes.addresses(), 1);
+                compete(nodes, nodes.addresses(), FEW);
+            }
+        }
         for (int count : new int[] {3, 5}) {
             try (RedisNodes nodes = RedisNodes.start(count)) {
                 compete(nodes, nodes.addresses(), MANY);
