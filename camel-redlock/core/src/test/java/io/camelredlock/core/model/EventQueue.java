@@ -2,21 +2,18 @@
 package io.camelredlock.core.model;
 
 import io.camelredlock.core.Scheduler;
-import java.util.stream.Stream;
+import java.util.Arrays;
 
-/**
- * Events by due time, and in the order of arrival at equal times. A linked ring: most events are messages that are due before nearly
- * all others, or time-outs that get cancelled, and both take a few steps.
- */
+/** Events by due time, and in the order of arrival at equal times. A binary heap whose events know their places, because most time-outs get cancelled. */
 final class EventQueue {
 
     /** One scheduled task. */
-    static final class Event implements Scheduler.Timer {
+    final class Event implements Scheduler.Timer {
         private final long due;
+        private final long arrival = arrivals++;
         private final Runnable task;
         private final boolean background;
-        private Event previous = this;
-        private Event next = this;
+        private int place;
 
         private Event(long due, Runnable task, boolean background) {
             this.due = due;
@@ -34,50 +31,70 @@ final class EventQueue {
 
         @Override
         public void cancel() {
-            previous.next = next;
-            next.previous = previous;
-            previous = this;
-            next = this;
+            if (place >= 0) {
+                size--;
+                if (place < size) {
+                    settle(heap[size], place);
+                }
+                place = -1;
+            }
+        }
+
+        private boolean precedes(Event other) {
+            return due < other.due || (due == other.due && arrival < other.arrival);
         }
     }
 
-    private final Event end = new Event(Long.MAX_VALUE, () -> {}, true);
-    /** The last event for each power of two of the delay. The next one with a similar delay belongs near it. */
-    private final Event[] hints = new Event[Long.SIZE + 1];
+    private Event[] heap = new Event[128];
+    private int size;
+    private long arrivals;
 
     Event add(long now, long delay, Runnable task, boolean background) {
-        long due = now + delay;
-        int magnitude = Long.numberOfLeadingZeros(delay);
-        Event hint = hints[magnitude];
-        Event after = hint == null || hint.next == hint ? end.next : hint;
-        while (after.previous != end && after.previous.due > due) {
-            after = after.previous;
+        if (size == heap.length) {
+            heap = Arrays.copyOf(heap, 2 * size);
         }
-        while (after != end && after.due <= due) {
-            after = after.next;
-        }
-        Event event = new Event(due, task, background);
-        event.previous = after.previous;
-        event.next = after;
-        after.previous.next = event;
-        after.previous = event;
-        hints[magnitude] = event;
+        Event event = new Event(now + delay, task, background);
+        size++;
+        settle(event, size - 1);
         return event;
     }
 
+    /** Moves the gap up or down until the event fits into it. */
+    private void settle(Event event, int firstGap) {
+        int gap = firstGap;
+        while (gap > 0 && event.precedes(heap[(gap - 1) / 2])) {
+            gap = move(heap[(gap - 1) / 2], gap);
+        }
+        while (2 * gap + 1 < size) {
+            int left = 2 * gap + 1;
+            Event child = left + 1 < size && heap[left + 1].precedes(heap[left]) ? heap[left + 1] : heap[left];
+            if (event.precedes(child)) {
+                break;
+            }
+            gap = move(child, gap);
+        }
+        move(event, gap);
+    }
+
+    /** Returns the former place of the event. */
+    private int move(Event event, int to) {
+        int from = event.place;
+        heap[to] = event;
+        event.place = to;
+        return from;
+    }
+
     boolean isDue(long until) {
-        return end.next.due <= until;
+        return size > 0 && heap[0].due <= until;
     }
 
     Event remove() {
-        Event first = end.next;
+        Event first = heap[0];
         first.cancel();
         return first;
     }
 
     long inForeground() {
-        return Stream.iterate(end.next, event -> event != end, event -> event.next)
-                .filter(event -> !event.background)
-                .count();
+        return Arrays.stream(heap, 0, size).filter(event -> !event.background).count();
     }
 }

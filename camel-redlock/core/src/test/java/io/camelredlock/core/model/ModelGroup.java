@@ -3,10 +3,8 @@ package io.camelredlock.core.model;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -58,7 +56,7 @@ public final class ModelGroup {
     private final List<Master> masters = new ArrayList<>();
     private final List<ModelWitness> witnesses;
     private final Set<ModelServer> withoutReplica = new HashSet<>();
-    private final Map<ModelServer, ModelTraces> traces = new HashMap<>();
+
     private final List<ModelServer> servers;
     private ModelServer standby;
     private long unnoticedNanos;
@@ -124,7 +122,7 @@ public final class ModelGroup {
 
     /** What the clients that used the server have left there. */
     public ModelTraces traces(ModelServer server) {
-        return traces.computeIfAbsent(server, first -> new ModelTraces(time));
+        return server.traces();
     }
 
     /** Whether the server was replaced, and has not been a replica since. */

@@ -18,13 +18,15 @@ final class ModelMarker {
     }
 
     /** Hides a marker that the route does not accept. */
-    Incarnation accepted(Incarnation stored, ModelRoute route) {
+    Incarnation accepted(Incarnation stored, boolean hasEpoch, ModelRoute route) {
         if (!stored.marker().equals(marker)) {
             marker = stored.marker();
             int at = marker.indexOf('@');
             epoch = at < 0 ? FIRST_EPOCH : marker.substring(at + 1, marker.indexOf(':', at));
         }
-        return route.acceptsMarkerOf(epoch) ? stored : new Incarnation("", stored.runId(), stored.replicationId());
+        return route.acceptsMarkerOf(hasEpoch ? epoch : FIRST_EPOCH)
+                ? stored
+                : new Incarnation("", stored.runId(), stored.replicationId());
     }
 
     /** Whether the marker is missing or belongs to other data. */

@@ -42,6 +42,16 @@ public final class ModelTraces {
         return List.copyOf(modeEndMillis.keySet());
     }
 
+    /** A longer note stays, because it stands for a member that would write it again. */
+    void evictNotes(long lifeMillis) {
+        noteEndMillis = 0;
+        modeEndMillis.values().removeIf(end -> end <= time.wallMillis() + lifeMillis);
+    }
+
+    void evictFingerprint() {
+        fingerprintEndMillis = 0;
+    }
+
     void replicateModes(ModelTraces master) {
         modeEndMillis.clear();
         modeEndMillis.putAll(master.modeEndMillis);

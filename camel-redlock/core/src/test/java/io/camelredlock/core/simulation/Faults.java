@@ -211,6 +211,9 @@ final class Faults {
                         ? 1
                         : 0);
         server.evict(resource, keys);
+        if (random.nextInt(4) == 0) {
+            server.evictOthers(random.nextInt(1, 8));
+        }
         figures.count(Figure.KEY_EVICTED);
         if (scope.takeover() == Takeover.ROLL_CALL && random.nextBoolean()) {
             server.evictRoll();
