@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package referee;
 
-/** What a worker has seen in a test, as one line of its report. */
+/** One observation about a test, as a line of the worker's report. */
 record Finding(Kind kind, String testClass, String test, String detail) {
 
     enum Kind {

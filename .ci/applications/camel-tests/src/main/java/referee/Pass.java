@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package referee;
 
-/** What each context of Camel's tests gets from us. */
+/** The feature that a run adds to each context of Camel's tests. */
 enum Pass {
     /** Not even our jars. */
     BARE,
