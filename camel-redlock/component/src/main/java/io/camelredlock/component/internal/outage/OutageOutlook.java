@@ -48,7 +48,7 @@ record OutageOutlook(
         Route route = outline.route();
         List<Step> underLease = outline.underLease();
         List<Step> steps = isLed || !underLease.isEmpty() ? outline.root().reach() : List.of();
-        List<Step> locks = outline.locks();
+        List<Step> locks = steps.stream().filter(Step::isLock).toList(); // a dead letter has failed already
         Catchers catchers = new Catchers(route.getCamelContext(), steps);
         List<Catchers.Catcher> ofLease = catchers.of(LeaseLostException.class, underLease);
         List<Catchers.Catcher> ofTerm = isLed ? catchers.of(LeadershipLostException.class, steps) : List.of();
@@ -73,7 +73,7 @@ record OutageOutlook(
                 source.has(Trait.OPENS_DATABASE)
                         || transactionsAround(steps, Step.Lock::holdsBack)
                                 .anyMatch(step -> !TransactionLimits.isOfBroker(step, route)),
-                locks.stream()
+                outline.locks().stream()
                         .flatMap(step -> step.locks.stream())
                         .filter(Step.Lock::holdsBack)
                         .map(Step.Lock::component)

@@ -2,7 +2,9 @@
 package io.camelredlock.component.internal.outline;
 
 import io.camelredlock.component.internal.routes.Endpoints;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.camel.Route;
 import org.slf4j.Logger;
@@ -25,14 +27,18 @@ public record RouteOutline(Route route, Step root, boolean mayTakeLeases) {
         return underLease().stream().filter(Step::isLock).toList();
     }
 
-    /** Returns the steps from the first lock, permit or key on, also those of called routes. */
+    /** Returns the steps from the first lock, permit or key on, also those of called routes. Dead letter routes count from their own first one. */
     public List<Step> underLease() {
-        if (Stream.of("idempotentRepository", "inProgressRepository")
-                .anyMatch(name -> Endpoints.option(route.getEndpoint(), name) instanceof Features.Keys)) {
-            return root.reach();
+        boolean hasKeyOfFile = Stream.of("idempotentRepository", "inProgressRepository")
+                .anyMatch(name -> Endpoints.option(route.getEndpoint(), name) instanceof Features.Keys);
+        if (!hasKeyOfFile && !mayTakeLeases) {
+            return List.of();
         }
-        return mayTakeLeases
-                ? root.reach().stream().dropWhile(step -> !step.takesLease()).toList()
-                : List.of();
+        Set<Step> ordinary = new LinkedHashSet<>(root.reach());
+        Stream<Step> ofDeadLetters = root.reach(step -> true).stream().filter(step -> !ordinary.contains(step));
+        return Stream.concat(
+                        ordinary.stream().dropWhile(step -> !hasKeyOfFile && !step.takesLease()),
+                        ofDeadLetters.dropWhile(step -> !step.takesLease()))
+                .toList();
     }
 }

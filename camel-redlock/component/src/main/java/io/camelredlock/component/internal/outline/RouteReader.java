@@ -34,6 +34,7 @@ import org.apache.camel.model.RoutingSlipDefinition;
 import org.apache.camel.model.ToDefinition;
 import org.apache.camel.model.ToDynamicDefinition;
 import org.apache.camel.model.TryDefinition;
+import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
 import org.apache.camel.processor.SendProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.IdAware;
@@ -67,7 +68,16 @@ final class RouteReader {
         }
         // A transacted step replaces the handler of the running route, but the steps inside it keep the declared one.
         Object handler = Definitions.errorHandler(context, definition.getErrorHandlerFactory());
-        return new Step(definition, null, handler, List.of(), List.of(), childrenOf(definition, byId), routesAt);
+        List<Step> steps = new ArrayList<>(childrenOf(definition, byId));
+        Object inForce = handler != null
+                ? handler
+                : Definitions.errorHandler(
+                        context, context.getCamelContextExtension().getErrorHandlerFactory());
+        if (inForce instanceof DeadLetterChannelDefinition channel) {
+            List<Step.Target> targets = List.of(new Step.Target(resolve(channel.getDeadLetterUri()), null));
+            steps.add(new Step(new ToDefinition(), null, channel, targets, List.of(), List.of(), routesAt));
+        }
+        return new Step(definition, null, handler, List.of(), List.of(), List.copyOf(steps), routesAt);
     }
 
     RouteFlags flagsOf(RouteDefinition definition, Step root) {

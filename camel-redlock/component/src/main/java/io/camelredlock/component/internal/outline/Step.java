@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Processor;
 import org.apache.camel.model.ProcessorDefinition;
+import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
 import org.jspecify.annotations.Nullable;
 
 /** A step of a route, or the route itself, with its placeholders and beans resolved. Immutable. */
@@ -33,7 +34,7 @@ public final class Step {
     /** Null in an error handler, in a route that Camel has not created yet, and for a processor without an id. */
     public final @Nullable Processor processor;
 
-    /** The policy of a block, the repository of an idempotentConsumer, or a route's own error handler. */
+    /** The policy of a block, the repository of an idempotentConsumer, or the error handler of a route or of its dead letters. */
     public final @Nullable Object bean;
 
     public final List<Target> targets;
@@ -72,6 +73,11 @@ public final class Step {
         return isLock() || bean instanceof Features.Keys;
     }
 
+    /** A dead letter channel is the last step of its route: a {@code to} beside the main path. */
+    boolean isDeadLetterChannel() {
+        return is("to") && bean instanceof DeadLetterChannelDefinition;
+    }
+
     /** False for what Camel runs beside the route, and for a {@code to} that it has left out. */
     public boolean isOnMainPath() {
         return !is("onException", "intercept", "interceptSendToEndpoint") && (processor != null || !is("to"));
@@ -90,12 +96,15 @@ public final class Step {
         return reach().stream().flatMap(step -> step.locks.stream()).anyMatch(lock);
     }
 
-    /** Returns this step, those inside it and the routes that they call, each once and in the order of their text. */
+    /** Returns what an exchange can reach from here until a dead letter channel takes it. */
     public List<Step> reach() {
-        return reach(step -> true);
+        return reach(step -> !step.isDeadLetterChannel());
     }
 
-    /** Returns the {@link #reach()} without the rejected steps, and without what only those reach. */
+    /**
+     * Returns this step, those inside it and the routes that they call, each once and in the order of their text. It
+     * leaves out the rejected steps, and what only those reach.
+     */
     public List<Step> reach(Predicate<Step> accepted) {
         Set<Step> found = new LinkedHashSet<>();
         Deque<Step> ahead = new ArrayDeque<>(List.of(this));

@@ -16,6 +16,7 @@ import org.apache.camel.builder.Builder;
 import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,52 @@ final class CalledFeaturesTest extends WithoutRedis {
     void soDoesARunningContext(Feature feature) throws Exception {
         context.start();
         assertWarnings(feature, EnumSet.complementOf(EnumSet.of(Call.TEMPLATE)));
+    }
+
+    /** A handler is no way to a tick: the schedulers that share it would all count as schedulers of that job. */
+    @ParameterizedTest
+    @EnumSource
+    void aDeadLetterChannelCallsItsRouteAsOnExceptionDoes(Feature feature) throws Exception {
+        outlineOf(r -> {
+            r.from(feature.flawedConsumer("channel"))
+                    .routeId("channel")
+                    .errorHandler(r.deadLetterChannel("{{unset:direct:dead}}"))
+                    .log("works");
+            r.from(feature.flawedConsumer("clause"))
+                    .routeId("clause")
+                    .onException(Exception.class)
+                    .to("direct:dead")
+                    .end()
+                    .log("works");
+            r.from(feature.flawedConsumer("plain")).routeId("plain").to("direct:dead");
+            feature.addTo(r.from("direct:dead"), "dead").log("works");
+        });
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> log.text().contains(feature.warning("plain")));
+        assertThat(Set.of("channel", "clause"))
+                .filteredOn(route -> log.text().contains(feature.warning(route)))
+                .hasSize(feature == Feature.TICK ? 0 : 2);
+    }
+
+    @Test
+    void aSharedDeadLetterRouteIsNeitherOnTheWayToATickNorUnderItsCallersLock() throws Exception {
+        outlineOf(r -> {
+            r.errorHandler(r.deadLetterChannel("direct:dead"));
+            for (String job : Set.of("first", "second")) {
+                r.from("timer:" + job + "?delay=3600000").routeId(job).to("redlock:stock");
+            }
+            r.from("direct:dead").to("redlock:report?operation=oncePerTick");
+        });
+
+        for (String job : Set.of("first", "second")) {
+            RouteOutline outline =
+                    RouteOutlines.of(context).find(context.getRoute(job)).orElseThrow();
+            Step lock = outline.root().children.get(0);
+            assertThat(outline.root().reach(step -> true))
+                    .anyMatch(step -> step.targets.toString().contains("report"));
+            assertThat(outline.root().reach(Step::isOnMainPath)).containsExactly(outline.root(), lock);
+            assertThat(outline.underLease()).containsExactly(lock);
+        }
     }
 
     private void assertWarnings(Feature feature, Set<Call> calls) throws Exception {
