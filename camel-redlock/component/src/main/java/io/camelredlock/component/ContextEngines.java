@@ -136,7 +136,7 @@ record ContextEngines(CamelContext context) {
                 ? new Snapshot(
                         report,
                         OwnLocks.of(context, engine.get().redlock()),
-                        JobActions.asMaps(engine.get().counters().jobs()))
+                        JobActions.asMaps(engine.get().jobs()))
                 : new Snapshot(report, OwnLocks.NONE, List.of());
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.component.internal.monitor.ActionLog;
 import io.camelredlock.component.internal.monitor.JobActions;
@@ -99,7 +100,7 @@ public final class RedlockAdmin {
      * @return a sentence for the operator
      */
     public String runAgain(String job) {
-        return new JobActions(engines.engine(service).counters().jobs(), log).runAgain(job);
+        return new JobActions(engines.engine(service).jobs(), log).runAgain(job);
     }
 
     /**
@@ -108,8 +109,8 @@ public final class RedlockAdmin {
      */
     public void register(Redlock engine, ScheduledJob job) {
         engines.engineOf(engine).ifPresent(owner -> {
-            owner.counters().jobs().count(job);
-            owner.counters().jobs().add(job);
+            owner.jobs().count(job);
+            owner.jobs().add(job, null);
         });
     }
 
@@ -120,8 +121,7 @@ public final class RedlockAdmin {
      * @return removes the job again
      */
     public Runnable register(Redlock engine, ScheduledJob job, String declaredBy) {
-        Optional<Jobs> owner =
-                engines.engineOf(engine).map(found -> found.counters().jobs());
+        Optional<Jobs> owner = engines.engineOf(engine).map(CamelEngine::jobs);
         owner.ifPresent(jobs -> {
             jobs.count(job);
             jobs.add(job, declaredBy);
@@ -134,7 +134,7 @@ public final class RedlockAdmin {
      * stage then closes the engine, so it must not be one of the engine's.
      */
     public void keepOpen(Redlock engine, CompletionStage<?> until) {
-        engines.engineOf(engine).ifPresent(owner -> owner.counters().jobs().keepEngineUntil(until));
+        engines.engineOf(engine).ifPresent(owner -> owner.jobs().keepEngineUntil(until));
     }
 
     private LockActions locks() {

@@ -81,12 +81,12 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
     /** Returns the one view of a namespace and joins its election. */
     @Override
     public CamelPreemptiveClusterView getView(String namespace) throws Exception {
-        return views.references().retain(() -> super.getView(namespace)).unwrap(RedlockClusterView.class);
+        return views.retain(() -> super.getView(namespace)).unwrap(RedlockClusterView.class);
     }
 
     @Override
     public void releaseView(CamelClusterView view) throws Exception {
-        views.references().release(view, () -> super.releaseView(view));
+        views.release(view, () -> super.releaseView(view));
     }
 
     @Override

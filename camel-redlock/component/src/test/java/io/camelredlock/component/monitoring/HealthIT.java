@@ -101,8 +101,8 @@ final class HealthIT {
                 TestMember b = TestMember.of(nodes, "b").withShortTtl()) {
             b.service.setHealthCheckMode("detailsOnly");
             b.start();
-            viewsOf(a.service).contextStopping();
-            viewsOf(b.service).contextStopping();
+            viewsOf(a.service).onContextStopping(a.service.getCamelContext());
+            viewsOf(b.service).onContextStopping(b.service.getCamelContext());
 
             assertThat(stateOf(a)).isEqualTo(State.DOWN);
             assertThat(stateOf(b)).isEqualTo(State.UP);

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ServiceStatus;
@@ -62,7 +63,8 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
             context.getManagementStrategy().addEventNotifier(reloadWatch);
         }
         if (context.getStatus() == ServiceStatus.Initializing) {
-            addRoutes(context); // Camel is already calling onContextInitializing, and skips a strategy that is this new
+            onContextInitializing(
+                    context); // Camel is already making these calls, and skips a strategy that is this new
         }
     }
 
@@ -98,12 +100,7 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
     private void restore() {
         CamelContext context = Objects.requireNonNull(owner);
         Set<String> missing = Set.copyOf(missing(context));
-        Partitions.parse(option.get()).forEach((key, names) -> {
-            String template = templateOf(context, key);
-            names.stream()
-                    .filter(name -> missing.contains(template + "-" + name))
-                    .forEach(name -> createRoute(context, template, name));
-        });
+        addRoutes(context, missing::contains);
     }
 
     private static Model modelOf(CamelContext context) {
@@ -112,13 +109,13 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
 
     @Override
     public void onContextInitializing(CamelContext context) {
-        addRoutes(context);
+        addRoutes(context, id -> !added.contains(id));
     }
 
     /** A cluster service that is added to an initialized context gets its routes only now. */
     @Override
     public void onContextStarted(CamelContext context) {
-        addRoutes(context);
+        addRoutes(context, id -> !added.contains(id));
         reloaded.set(false); // the templates of the start are no reload
         List<String> everywhere = context.getRoutes().stream()
                 .filter(route -> added.contains(route.getRouteId()))
@@ -133,10 +130,12 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
         }
     }
 
-    private void addRoutes(CamelContext context) {
+    private void addRoutes(CamelContext context, Predicate<String> wantedId) {
         Partitions.parse(option.get()).forEach((key, names) -> {
             String template = templateOf(context, key);
-            names.forEach(name -> addRoute(context, template, name));
+            names.stream()
+                    .filter(name -> wantedId.test(template + "-" + name))
+                    .forEach(name -> createRoute(context, template, name));
         });
     }
 
@@ -157,12 +156,6 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
 
     private static String letters(String id) {
         return id.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
-    }
-
-    private void addRoute(CamelContext context, String template, String name) {
-        if (!added.contains(template + "-" + name)) {
-            createRoute(context, template, name);
-        }
     }
 
     private void createRoute(CamelContext context, String template, String name) {

@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * The rule that decides what a member takes and gives up: a pure function of its {@link Situation}. Members that know
@@ -31,7 +33,7 @@ record Plan(Map<String, Integer> shares, BitSet leaderless, BitSet take, BitSet 
             loads.merge(leader, 1, Integer::sum);
             leaderless.clear(namespace);
         });
-        Map<String, Integer> shares = Shares.of(situation.namespaces(), members, loads);
+        Map<String, Integer> shares = shares(situation.namespaces(), members, loads);
         ToIntFunction<Peer> room = member -> shares.getOrDefault(member.id(), 0) - loads.getOrDefault(member.id(), 0);
 
         BitSet take = new BitSet();
@@ -68,5 +70,39 @@ record Plan(Map<String, Integer> shares, BitSet leaderless, BitSet take, BitSet 
                 .or(() -> willing.stream()
                         .max(Comparator.comparing((Peer member) -> member.weight() > 0)
                                 .thenComparingInt(room)));
+    }
+
+    /**
+     * Each member gets its share by weight, rounded down. What remains goes first to members that already lead more than
+     * that, so that no namespace moves for the sake of rounding.
+     *
+     * @param loads how many namespaces each member leads
+     */
+    private static Map<String, Integer> shares(int namespaces, List<Peer> members, Map<String, Integer> loads) {
+        ToLongFunction<Peer> weight = weights(namespaces, members);
+        long total = members.stream().mapToLong(weight).sum();
+        ToLongFunction<Peer> fraction = member -> namespaces * weight.applyAsLong(member) % total;
+        Map<String, Integer> shares = new TreeMap<>();
+        members.forEach(member -> shares.put(member.id(), (int) (namespaces * weight.applyAsLong(member) / total)));
+        List<Peer> roundedUp = members.stream()
+                .filter(member -> fraction.applyAsLong(member) > 0)
+                .sorted(Comparator.comparing((Peer member) ->
+                                loads.getOrDefault(member.id(), 0) <= shares.getOrDefault(member.id(), 0))
+                        .thenComparing(Comparator.comparingLong(fraction).reversed())
+                        .thenComparing(Peer::id))
+                .limit(members.stream().mapToLong(fraction).sum() / total)
+                .toList();
+        roundedUp.forEach(member -> shares.merge(member.id(), 1, Integer::sum));
+        return shares;
+    }
+
+    /** A member that declines everything has no share. Standbys count only if no other member can work. */
+    private static ToLongFunction<Peer> weights(int namespaces, List<Peer> members) {
+        ToLongFunction<Peer> able = member -> member.declines().cardinality() < namespaces ? 1 : 0;
+        ToLongFunction<Peer> weighted = member -> able.applyAsLong(member) * member.weight();
+        if (members.stream().mapToLong(weighted).sum() > 0) {
+            return weighted;
+        }
+        return members.stream().mapToLong(able).sum() > 0 ? able : member -> 1;
     }
 }

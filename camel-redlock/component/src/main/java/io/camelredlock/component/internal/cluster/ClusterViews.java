@@ -9,14 +9,15 @@ import io.camelredlock.component.internal.monitor.EngineState;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.monitor.ServiceReport;
-import io.camelredlock.component.internal.routes.ContextWatch;
-import io.camelredlock.component.internal.routes.ViewReferences;
+import io.camelredlock.component.internal.routes.MasterRoute;
+import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -24,15 +25,25 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
+import org.apache.camel.Service;
 import org.apache.camel.ServiceStatus;
+import org.apache.camel.cluster.CamelClusterView;
+import org.apache.camel.spi.RoutePolicy;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.support.service.BaseService;
+import org.apache.camel.support.service.ServiceHelper;
+import org.apache.camel.util.function.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The views of one cluster service. Starts and stops their elections together with the service and its context.
- * Thread-safe.
+ * It listens to the context, because Camel up to 4.22 informs the service too late or not at all. Thread-safe.
  */
-public final class ClusterViews implements ContextWatch.Listener {
+public final class ClusterViews extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViews.class);
     private static final int NAMED_IN_LOG = 10;
@@ -44,11 +55,10 @@ public final class ClusterViews implements ContextWatch.Listener {
     private final ServiceSettings service;
     private final PartitionRoutes partitions;
     private final LocalMember member;
-    private final ContextWatch contextWatch;
     private final Function<ClusterViews, Object> serviceMBean;
     private final Function<NamespaceElection, Object> viewMBean;
     private final Map<String, NamespaceElection> elections = new ConcurrentHashMap<>();
-    private final ViewReferences references = new ViewReferences();
+    private final Map<CamelClusterView, Integer> users = new ConcurrentHashMap<>();
     private final List<Consumer<NamespaceElection>> watchers = new CopyOnWriteArrayList<>();
 
     /** The factories reach the hidden constructors of public types. */
@@ -62,7 +72,6 @@ public final class ClusterViews implements ContextWatch.Listener {
         this.serviceMBean = serviceMBean;
         this.viewMBean = viewMBean;
         this.partitions = new PartitionRoutes(service::getPartitions);
-        this.contextWatch = new ContextWatch(service, this);
         this.member = new LocalMember(service, options, events, this::startWatches, this::membersChanged);
     }
 
@@ -70,8 +79,20 @@ public final class ClusterViews implements ContextWatch.Listener {
         return member;
     }
 
-    public ViewReferences references() {
-        return references;
+    public synchronized CamelClusterView retain(Callable<CamelClusterView> getView) throws Exception {
+        CamelClusterView view = getView.call();
+        users.merge(view, 1, Integer::sum);
+        return view;
+    }
+
+    public synchronized void release(CamelClusterView view, ThrowingRunnable<Exception> releaseView) throws Exception {
+        releaseView.run();
+        users.computeIfPresent(view, (released, count) -> count > 1 ? count - 1 : null);
+    }
+
+    /** When a service restarts, Camel up to 4.22 would also start its released views, which could win a leadership that no route uses. */
+    private synchronized void startViewsInUse() {
+        users.keySet().forEach(CamelClusterView::start);
     }
 
     public void add(NamespaceElection election) {
@@ -102,14 +123,14 @@ public final class ClusterViews implements ContextWatch.Listener {
                 .collect(Collectors.toSet()));
         member.routes().addTo(service.getCamelContext());
         partitions.addTo(service.getCamelContext());
-        service.getCamelContext().addLifecycleStrategy(contextWatch);
+        service.getCamelContext().addLifecycleStrategy(this);
         member.monitor().registerHealthCheck(member.label(), this::report, service::getHealthCheckMode);
     }
 
     public void start() {
         member.joinCluster();
         registerMBeans();
-        references.startViewsInUse();
+        startViewsInUse();
         if (service.getCamelContext().isStarted()) {
             partitions.onContextStarted(service.getCamelContext());
         }
@@ -117,23 +138,37 @@ public final class ClusterViews implements ContextWatch.Listener {
 
     public void shutdown() {
         elections.values().forEach(NamespaceElection::concludeDrain);
-        service.getCamelContext().getLifecycleStrategies().removeAll(List.of(contextWatch, member.routes()));
+        service.getCamelContext().getLifecycleStrategies().removeAll(List.of(this, member.routes()));
         partitions.removeFrom(service.getCamelContext());
         member.close();
     }
 
+    /** A supervising route controller starts neither route policies nor the service until a first route has started. */
     @Override
-    public void contextStarted() {
+    public void onContextStarted(CamelContext context) {
+        ServiceHelper.startService(context.hasServices(RoutePolicy.class));
+        if (service instanceof BaseService base && base.isInit() && context.hasService(service)) {
+            service.start();
+        }
         registerMBeans();
         followContext();
+    }
+
+    @Override
+    public void onServiceAdd(CamelContext context, Service added, @Nullable Route route) {
+        if (route != null && added.equals(route.getConsumer()) && NamespaceRoutes.isMaster(route)) {
+            MasterRoute.attachTo(route);
+        }
     }
 
     private void followContext() {
         elections.values().forEach(NamespaceElection::followContext);
     }
 
+    /** Runs before Camel stops a route. Closes the {@code master:} routes first, because they may feed the aggregators of others. */
     @Override
-    public void contextStopping() {
+    public void onContextStopping(CamelContext context) {
+        context.getRoutes().forEach(route -> MasterRoute.of(route).ifPresent(MasterRoute::beginStop));
         if (member.engineIfOpen().isPresent() && !member.isLeaving()) {
             member.beginLeaving();
             member.engine().schedule(SILENT_DRAIN, this::logDrain);
@@ -159,8 +194,16 @@ public final class ClusterViews implements ContextWatch.Listener {
     }
 
     @Override
-    public void serviceRemoved() {
-        member.monitor().unregister();
+    public void onServiceRemove(CamelContext context, Service removed, Route route) {
+        if (removed == service) {
+            member.monitor().unregister();
+        }
+    }
+
+    /** Camel shuts down only the services that were added to the context. */
+    @Override
+    public void onContextStopped(CamelContext context) {
+        service.shutdown();
     }
 
     public ServiceStatus status() {

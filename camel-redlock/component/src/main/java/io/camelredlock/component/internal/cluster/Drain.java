@@ -34,14 +34,10 @@ final class Drain {
         UNUSED("because its view was stopped"),
         STOP("because the context stops");
 
-        private final String text;
+        final String text;
 
         Reason(String text) {
             this.text = text;
-        }
-
-        String text() {
-            return text;
         }
     }
 
@@ -272,7 +268,7 @@ final class Drain {
     private void logIfSlow() {
         if (!logged && reason != Reason.STOP && phase != Phase.OVER && isOlderThan(SILENT) && around.holdsLease()) {
             logged = true;
-            LOG.info("This member is draining '{}' {}, and waits for {}", name(), reason.text(), waitsFor());
+            LOG.info("This member is draining '{}' {}, and waits for {}", name(), reason.text, waitsFor());
         }
     }
 

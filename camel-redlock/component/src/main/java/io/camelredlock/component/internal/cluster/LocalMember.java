@@ -20,7 +20,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.camel.cluster.CamelClusterService;
 import org.apache.camel.spi.CamelEvent;
-import org.apache.camel.spi.ShutdownStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,8 +166,7 @@ public final class LocalMember {
     }
 
     Duration shutdownTimeout() {
-        ShutdownStrategy shutdown = service.getCamelContext().getShutdownStrategy();
-        return Duration.ofMillis(shutdown.getTimeUnit().toMillis(shutdown.getTimeout()));
+        return CamelEngine.shutdownTimeout(service.getCamelContext());
     }
 
     ListenerCalls listenerCalls() {

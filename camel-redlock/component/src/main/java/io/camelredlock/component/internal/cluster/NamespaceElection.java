@@ -331,7 +331,7 @@ public final class NamespaceElection implements BalancedElection {
             if (reason == Drain.Reason.MOVE) {
                 Objects.requireNonNull(engine).counters().count(Counters.Event.MOVE, namespace());
             }
-            history.lost("given up in order, " + reason.text());
+            history.lost("given up in order, " + reason.text);
         }
 
         @Override

@@ -4,14 +4,20 @@ package io.camelredlock.component.internal.cluster;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.routes.NamespaceRoutes;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.cluster.CamelClusterEventListener;
+import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The listeners of one view. Holds no lock during a callback, so a listener may add or remove listeners there.
@@ -26,6 +32,8 @@ public final class ViewListeners {
      */
     private static final List<Duration> REMINDERS =
             Stream.of(1_100, 1_500, 5_000, 15_000).map(Duration::ofMillis).toList();
+
+    private static final Logger LOG = LoggerFactory.getLogger(ViewListeners.class);
 
     private final AbstractCamelClusterView view;
     private final LocalMember member;
@@ -53,15 +61,9 @@ public final class ViewListeners {
      */
     public void add(CamelClusterEventListener listener) {
         NamespaceRoutes.warnIfUnknown(listener);
-        boolean ofMaster = NamespaceRoutes.isMasterListener(listener);
-        ViewListener added = new ViewListener(
-                view,
-                listener,
-                member.listenerCalls(),
-                this::isSilent,
-                () -> new ViewListener.Update(state.get(), repeats.get() + (ofMaster ? masterRepeats.get() : 0)));
+        ViewListener added = new ViewListener(listener);
         if (view.isRunAllowed()) {
-            added.delivery().runNow(() -> all.add(added));
+            added.delivery.runNow(() -> all.add(added));
         } else {
             all.add(added);
             if (view.isRunAllowed()) {
@@ -70,15 +72,15 @@ public final class ViewListeners {
         }
     }
 
+    /** Prevents further calls. Does not wait for a running call, which may be waiting for the caller. */
     public void remove(CamelClusterEventListener listener) {
-        all.stream().filter(added -> added.is(listener)).forEach(ViewListener::remove);
-        all.removeIf(added -> added.is(listener));
+        all.stream().filter(added -> added.listener == listener).forEach(added -> added.removed = true);
+        all.removeIf(added -> added.listener == listener);
     }
 
     /** Notifies each listener of the changes that it has not seen. */
     public void changed() {
-        member.engineIfOpen()
-                .ifPresent(open -> all.forEach(listener -> listener.delivery().signal(open.listeners())));
+        member.engineIfOpen().ifPresent(open -> all.forEach(listener -> listener.delivery.signal(open.listeners())));
     }
 
     private boolean isSilent() {
@@ -106,11 +108,77 @@ public final class ViewListeners {
 
     /** Whether all listeners have seen all changes and have returned. */
     boolean areSettled() {
-        return all.stream().map(ViewListener::delivery).allMatch(CoalescingTask::isSettled);
+        return all.stream().allMatch(listener -> listener.delivery.isSettled());
     }
 
     private void repeat() {
         repeats.incrementAndGet();
         changed();
+    }
+
+    /** A higher value of {@code repeats} makes the listener receive the same state again. */
+    private record Update(LeaderState state, int repeats) {}
+
+    /**
+     * One listener of a view. It receives the current state, one call at a time, and skips states that it was too slow for.
+     * One queue per view would let the slowest listener delay all others.
+     */
+    private final class ViewListener {
+
+        private final CamelClusterEventListener listener;
+        private final CoalescingTask delivery;
+        private volatile boolean removed;
+        private @Nullable Update delivered;
+        private Map<String, CamelClusterMember> knownMembers = Map.of();
+
+        ViewListener(CamelClusterEventListener listener) {
+            this.listener = listener;
+            this.delivery = new CoalescingTask(
+                    "deliver a leadership event", () -> member.listenerCalls().run(listener, this::deliver));
+        }
+
+        private void deliver() {
+            boolean ofMaster = NamespaceRoutes.isMasterListener(listener);
+            Update update = new Update(state.get(), repeats.get() + (ofMaster ? masterRepeats.get() : 0));
+            if (removed || isSilent()) {
+                return;
+            }
+            if (listener instanceof CamelClusterEventListener.Leadership leadership && !update.equals(delivered)) {
+                delivered = update;
+                callListener(() ->
+                        leadership.leadershipChanged(view, view.getLeader().orElse(null)));
+            }
+            if (listener instanceof CamelClusterEventListener.Membership membership) {
+                deliverMembers(membership);
+            }
+        }
+
+        private void deliverMembers(CamelClusterEventListener.Membership membership) {
+            Map<String, CamelClusterMember> before = knownMembers;
+            Map<String, CamelClusterMember> now = new LinkedHashMap<>(); // keeps the local member first
+            view.getMembers().forEach(member -> now.put(member.getId(), member));
+            knownMembers = now;
+            before.forEach((id, member) -> {
+                if (!now.containsKey(id)) {
+                    callListener(() -> membership.memberRemoved(view, member));
+                }
+            });
+            now.forEach((id, member) -> {
+                if (!before.containsKey(id)) {
+                    callListener(() -> membership.memberAdded(view, member));
+                }
+            });
+        }
+
+        private void callListener(Runnable call) {
+            try {
+                call.run();
+            } catch (RuntimeException | Error failure) {
+                LOG.warn(
+                        "A listener of namespace '{}' failed; the others are not affected",
+                        view.getNamespace(),
+                        failure);
+            }
+        }
     }
 }

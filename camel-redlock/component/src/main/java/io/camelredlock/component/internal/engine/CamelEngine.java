@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.component.internal.options.EmbeddedRedis;
 import io.camelredlock.component.internal.options.EngineOptions;
 import io.camelredlock.core.Metrics;
@@ -9,6 +10,7 @@ import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -16,8 +18,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;
 import org.apache.camel.spi.ExecutorServiceManager;
+import org.apache.camel.spi.ShutdownStrategy;
 import org.apache.camel.spi.ThreadPoolProfile;
 import org.apache.camel.util.concurrent.ThreadPoolRejectedPolicy;
 import org.slf4j.Logger;
@@ -37,6 +41,7 @@ public final class CamelEngine {
     private static final int CALLBACK_THREADS = 4;
     private static final int LISTENER_THREADS = 32;
     private static final int PROBE_THREADS = 4;
+    private static final String SPRING_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
     private static final Duration STALL = Duration.ofSeconds(1);
 
     private final ExecutorServiceManager threads;
@@ -49,10 +54,16 @@ public final class CamelEngine {
     private final ScheduledExecutorService timers;
     private final Optional<EmbeddedRedis> embedded;
     private final Redlock redlock;
-    private final StopTimeout stopTimeout;
+    private final CamelContext context;
+    private final Optional<Duration> springTimeout;
 
     public CamelEngine(CamelContextAware owner, EngineOptions options, Metrics metrics) {
-        stopTimeout = new StopTimeout(owner.getCamelContext());
+        context = owner.getCamelContext();
+        // Read the setting now, because a stopping context may no longer resolve it.
+        springTimeout = context.getPropertiesComponent()
+                .resolveProperty(SPRING_TIMEOUT)
+                .filter(text -> !text.isBlank())
+                .map(text -> Durations.parse(SPRING_TIMEOUT, text));
         embedded = options.embedded();
         JedisOptions connection = embedded.map(EmbeddedRedis::start).orElse(options.connection());
         threads = owner.getCamelContext().getExecutorServiceManager();
@@ -90,6 +101,10 @@ public final class CamelEngine {
 
     public String memberId() {
         return redlock.options().memberId();
+    }
+
+    public Jobs jobs() {
+        return counters.jobs();
     }
 
     public Counters counters() {
@@ -161,7 +176,9 @@ public final class CamelEngine {
 
     /** Waits for Java code that works under a lock, closes as {@link Redlock#close} does, and ends the threads. */
     public void close() {
-        Duration timeout = stopTimeout.get();
+        // The wait lasts Camel's timeout, unless the routes have used that up or Spring's is shorter.
+        Duration ofCamel = context.getShutdownStrategy().isTimeoutOccurred() ? Duration.ZERO : shutdownTimeout(context);
+        Duration timeout = Collections.min(List.of(ofCamel, springTimeout.orElse(ofCamel)));
         long began = redlock.ticker().nanos();
         counters.jobs().whenUnneeded(() -> {
             redlock.threadLocks().drain(timeout.minusNanos(redlock.ticker().nanos() - began));
@@ -169,5 +186,10 @@ public final class CamelEngine {
             embedded.ifPresent(EmbeddedRedis::stop);
         });
         pools.forEach(threads::shutdown);
+    }
+
+    public static Duration shutdownTimeout(CamelContext context) {
+        ShutdownStrategy shutdown = context.getShutdownStrategy();
+        return Duration.ofMillis(shutdown.getTimeUnit().toMillis(shutdown.getTimeout()));
     }
 }

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Expression;
-import org.apache.camel.Ordered;
 import org.apache.camel.Route;
 import org.apache.camel.component.file.GenericFile;
 import org.apache.camel.spi.SynchronizationRouteAware;
@@ -47,7 +46,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private volatile String markedKey;
 
     /** What a key needs of its repository. */
-    record RepositoryParts(RepositorySettings settings, CamelEngine engine, Once once, Endings endings) {}
+    record RepositoryParts(RepositorySettings settings, CamelEngine engine, Once once, RepositoryKeys keys) {}
 
     /** A file as a poll has listed it. {@code unrouted} is a copy of its exchange, which no route changes. */
     private record Listing(FolderOptions folder, Exchange unrouted) {
@@ -89,7 +88,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             Listing listing,
             @Nullable Lease path,
             RepositoryParts repository) {
-        super(key, claim, owner);
+        super(key, claim, owner, KEYS_END);
         this.markedKey = key;
         this.listing = listing;
         this.path = path;
@@ -192,14 +191,14 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     }
 
     @Override
-    boolean confirm(@Nullable Exchange caller, Endings endings) {
+    boolean confirm(@Nullable Exchange caller, RepositoryKeys keys) {
         if (caller != null && isUnfinished(caller)) {
-            endings.release(this);
+            keys.release(this);
             return false;
         }
         // The exchange of a pollEnrich or a ConsumerTemplate enters no route.
         takeProcessed(caller == null ? listing.file() : listing.fileIn(caller));
-        return endings.finish(this);
+        return keys.finish(this);
     }
 
     /** Whether the route rolled the work back without an exception, or the loss of the lease has cut it short. */
@@ -211,7 +210,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     @Override
     public void onDone(Exchange exchange) {
         FolderOptions options = listing.folder();
-        Endings endings = repository.endings();
+        RepositoryKeys keys = repository.keys();
         boolean removes = options.is(exchange.isFailed() ? "readLockRemoveOnRollback" : "readLockRemoveOnCommit", true);
         int delay = options.get("readLockIdempotentReleaseDelay") instanceof Integer millis ? millis : 0;
         // Without these options, Camel has slept through the delay on this thread.
@@ -219,19 +218,13 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
                 && (options.is("readLockIdempotentReleaseAsync", true)
                         || options.get("readLockIdempotentReleaseExecutorService") != null);
         if (!removes) {
-            confirm(exchange, endings);
+            confirm(exchange, keys);
         } else if (later) {
             CamelEngine engine = repository.engine();
-            engine.schedule(Duration.ofMillis(delay), () -> engine.routes().execute(() -> endings.release(this)));
+            engine.schedule(Duration.ofMillis(delay), () -> engine.routes().execute(() -> keys.release(this)));
         } else {
-            endings.release(this);
+            keys.release(this);
         }
-    }
-
-    /** After Camel has moved the file, and before the locks of the exchange are released. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST - 1;
     }
 
     @Override

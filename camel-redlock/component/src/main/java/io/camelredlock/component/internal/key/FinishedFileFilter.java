@@ -12,17 +12,8 @@ import org.apache.camel.spi.IdempotentRepository;
  * <p>This class wraps the endpoint's inProgressRepository, which has the last word on a listed file. Camel's option filter would also be
  * asked for done files, and for files that a later filter rejects.
  */
-final class FinishedFileFilter implements IdempotentRepository {
-
-    private final IdempotentRepository inProgress;
-    private final ListedFolder folder;
-    private final Supplier<RepositoryKeys> keys;
-
-    private FinishedFileFilter(ListedFolder folder, Supplier<RepositoryKeys> keys) {
-        this.inProgress = folder.endpoint().getInProgressRepository();
-        this.folder = folder;
-        this.keys = keys;
-    }
+record FinishedFileFilter(IdempotentRepository inProgress, ListedFolder folder, Supplier<RepositoryKeys> keys)
+        implements IdempotentRepository {
 
     static boolean isInstalledIn(FolderOptions folder) {
         return folder.get("inProgressRepository") instanceof FinishedFileFilter;
@@ -34,7 +25,7 @@ final class FinishedFileFilter implements IdempotentRepository {
         if (endpoint.getInProgressRepository() instanceof FinishedFileFilter present) {
             return present.folder;
         }
-        endpoint.setInProgressRepository(new FinishedFileFilter(folder, keys));
+        endpoint.setInProgressRepository(new FinishedFileFilter(endpoint.getInProgressRepository(), folder, keys));
         return folder;
     }
 

@@ -54,9 +54,15 @@ final class KeyWait {
 
     /** Runs once a second while the exchange waits. Throws a wrapped {@link TimeoutException} to end a deadlock. */
     void check() {
-        if (!logged && waited() >= LONG_WAIT_MILLIS) {
+        long waited = TimeUnit.NANOSECONDS.toMillis(redlock.ticker().nanosNotAhead() - start);
+        if (!logged && waited >= LONG_WAIT_MILLIS) {
             logged = true;
-            logLongWait();
+            LOG.warn(
+                    "A message has waited {} ms for {}, which is in progress or cannot be granted yet. It fails after {} ms"
+                            + " (option timeout)",
+                    LONG_WAIT_MILLIS,
+                    describe(key),
+                    settings.timeout());
         }
         List<String> kept = keptKeys.get();
         Optional<String> wanted = kept.isEmpty() ? Optional.empty() : findWanted(kept);
@@ -102,20 +108,7 @@ final class KeyWait {
         return settings.name() + ":" + wanted;
     }
 
-    private void logLongWait() {
-        LOG.warn(
-                "A message has waited {} ms for {}, which is in progress or cannot be granted yet. It fails after {} ms"
-                        + " (option timeout)",
-                LONG_WAIT_MILLIS,
-                describe(key),
-                settings.timeout());
-    }
-
     private String describe(String named) {
         return "the key " + SafeText.line(counterOf(named));
-    }
-
-    private long waited() {
-        return TimeUnit.NANOSECONDS.toMillis(redlock.ticker().nanosNotAhead() - start);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
+import io.camelredlock.component.internal.work.Completion;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -8,10 +9,8 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Expression;
-import org.apache.camel.Ordered;
 import org.apache.camel.component.file.GenericFileEndpoint;
 import org.apache.camel.support.ExpressionAdapter;
-import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,31 +53,16 @@ final class ListedKeys extends ExpressionAdapter {
             return key.evaluate(exchange, String.class);
         }
         String first = listed.computeIfAbsent(file, unknown -> key.evaluate(exchange, String.class));
-        exchange.getExchangeExtension().addOnCompletion(new KeptProperty(first));
-        return first;
-    }
-
-    /** Runs only on Camel 4.22 or later, because earlier releases compute the key on exchanges that never complete. */
-    private static final class KeptProperty extends SynchronizationAdapter {
-
-        private final @Nullable String key;
-
-        KeptProperty(@Nullable String key) {
-            this.key = key;
-        }
-
-        @Override
-        public void onDone(Exchange exchange) {
-            if (exchange.getProperty(CAMELS_PROPERTY) == null) {
-                exchange.setProperty(CAMELS_PROPERTY, key);
+        // This runs only on Camel 4.22 or later: earlier releases compute the key on exchanges that never complete.
+        exchange.getExchangeExtension().addOnCompletion(new Completion(Completion.FIRST) {
+            @Override
+            public void onDone(Exchange done) {
+                if (done.getProperty(CAMELS_PROPERTY) == null) {
+                    done.setProperty(CAMELS_PROPERTY, first);
+                }
             }
-        }
-
-        /** Before Camel confirms or removes the key. */
-        @Override
-        public int getOrder() {
-            return Ordered.HIGHEST;
-        }
+        });
+        return first;
     }
 
     @Override

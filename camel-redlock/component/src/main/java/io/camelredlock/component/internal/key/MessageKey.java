@@ -7,7 +7,6 @@ import io.camelredlock.component.internal.work.Transactions;
 import io.camelredlock.component.internal.work.WorkEnd;
 import io.camelredlock.core.recipes.Once;
 import org.apache.camel.Exchange;
-import org.apache.camel.Ordered;
 import org.apache.camel.spi.UnitOfWork;
 import org.apache.camel.support.ExchangeHelper;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +31,16 @@ final class MessageKey extends TakenKey {
     private volatile @Nullable String completedBy;
 
     MessageKey(String key, Once.Claim claim, Exchange owner, boolean markAfterBlock) {
-        super(key, claim, owner);
+        super(key, claim, owner, FIRST);
         this.markAfterBlock = markAfterBlock;
         isInTransaction = Transactions.isOpen(owner);
         unit = owner.getUnitOfWork();
     }
 
     /** Begins the work of an idempotentConsumer. */
-    void begin(Exchange owner, BlockStep.Block block, Endings endings) {
+    void begin(Exchange owner, BlockStep.Block block, RepositoryKeys keys) {
         steps = block;
-        WorkEnd.Listener atEnd = atEnd(block.isRemoveOnFailure(), endings);
+        WorkEnd.Listener atEnd = atEnd(block.isRemoveOnFailure(), keys);
         WorkEnd begun = block.begin(owner, (outcome, failure) -> {
             if (block.equals(steps)) { // otherwise a retry has taken the key over
                 atEnd.ended(outcome, failure);
@@ -61,7 +60,7 @@ final class MessageKey extends TakenKey {
 
     /** With {@code removeOnFailure=false}, Camel would skip a retry as a duplicate and hide the failure. */
     @Override
-    boolean retry(Exchange exchange, BlockStep.Block block, Endings endings) {
+    boolean retry(Exchange exchange, BlockStep.Block block, RepositoryKeys keys) {
         WorkEnd failed = work;
         BlockStep.Block earlier = steps;
         if (failed == null
@@ -71,26 +70,26 @@ final class MessageKey extends TakenKey {
                 || !failed.hasThrown()) {
             return false;
         }
-        begin(exchange, block, endings);
+        begin(exchange, block, keys);
         return true;
     }
 
     /** Begins the work for other callers, which lasts until they confirm the key or the exchange ends. */
-    void begin(Exchange owner, boolean removeOnFailure, Endings endings) {
-        work = WorkEnd.ofExchange(owner, atEnd(removeOnFailure, endings));
+    void begin(Exchange owner, boolean removeOnFailure, RepositoryKeys keys) {
+        work = WorkEnd.ofExchange(owner, atEnd(removeOnFailure, keys));
     }
 
-    private WorkEnd.Listener atEnd(boolean removeOnFailure, Endings endings) {
+    private WorkEnd.Listener atEnd(boolean removeOnFailure, RepositoryKeys keys) {
         return (outcome, failure) -> {
             // Work that the loss of its lease has cut short must run again, whatever removeOnFailure says.
             if ((outcome == WorkEnd.Outcome.DONE && !isCutShort())
                     || (outcome == WorkEnd.Outcome.FAILED && !removeOnFailure && isHeld())) {
-                if (!endings.finishInBatch(this, () -> unwritten = true)) {
+                if (!keys.finishInBatch(this, () -> unwritten = true)) {
                     unwritten = true;
                 }
             } else {
                 unwritten = true;
-                endings.releaseInBatch(this);
+                keys.releaseInBatch(this);
             }
         };
     }
@@ -121,12 +120,6 @@ final class MessageKey extends TakenKey {
         unit = null;
     }
 
-    /** Before Camel confirms or removes the key. */
-    @Override
-    public int getOrder() {
-        return Ordered.HIGHEST;
-    }
-
     @Override
     boolean waitsFor(Exchange exchange) {
         WorkEnd begun = work;
@@ -149,12 +142,12 @@ final class MessageKey extends TakenKey {
 
     /** Camel removes the keys of a failed batch one by one, so the first call frees them all. */
     @Override
-    boolean remove(@Nullable Exchange caller, Endings endings) {
+    boolean remove(@Nullable Exchange caller, RepositoryKeys keys) {
         if (caller != null && failsWithBatch(caller)) {
-            endings.releaseAll(other -> other instanceof MessageKey part && part.failsWithBatch(caller));
+            keys.releaseAll(other -> other instanceof MessageKey part && part.failsWithBatch(caller));
             return true;
         }
-        return !isMistakenForFailed(caller) && super.remove(caller, endings);
+        return !isMistakenForFailed(caller) && super.remove(caller, keys);
     }
 
     private boolean failsWithBatch(Exchange batch) {
@@ -176,7 +169,7 @@ final class MessageKey extends TakenKey {
 
     /** Only the exchange that took the key can end its work early, as it does with {@code completionEager}. */
     @Override
-    boolean confirm(@Nullable Exchange caller, Endings endings) {
+    boolean confirm(@Nullable Exchange caller, RepositoryKeys keys) {
         WorkEnd begun = work;
         if (begun != null && caller != null && wasTakenBy(caller)) {
             confirmed = true;

@@ -1,26 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.key;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Counters.Event;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.DefaultTextWarning;
 import io.camelredlock.component.internal.steps.BlockStep;
+import io.camelredlock.component.internal.work.Completion;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.core.recipes.Once;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.RuntimeCamelException;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +45,18 @@ public final class RepositoryKeys {
     private final RepositorySettings settings;
     private final Supplier<CamelEngine> engine;
     private final ComponentLocks locks;
-    private final TakenKey.Endings endings = new KeyEndings();
     private final AtomicBoolean hasWarnedOfRepeat = new AtomicBoolean();
     private final AtomicBoolean pollsFail = new AtomicBoolean();
     private final DefaultTextWarning defaultText = new DefaultTextWarning();
-    private final TakenKeys taken;
     private final FinishedKeys finished;
     private volatile @Nullable EngineOnce current;
+
+    /** A key has a second entry if it was taken again while the work of a lost lease still runs. The lists are immutable. */
+    private final Map<String, List<TakenKey>> taken = new ConcurrentHashMap<>();
+
+    /** When each lease was lost, the earliest first. */
+    @GuardedBy("this")
+    private final Map<TakenKey, Long> lost = new LinkedHashMap<>();
 
     private record EngineOnce(Redlock redlock, Once once) {}
 
@@ -52,7 +64,6 @@ public final class RepositoryKeys {
         this.settings = settings;
         this.engine = engine;
         this.locks = locks;
-        this.taken = new TakenKeys(settings.retention());
         this.finished = new FinishedKeys(
                 new StoredMarks(), () -> locks.redlock().ticker().nanos(), settings.retention());
     }
@@ -100,9 +111,9 @@ public final class RepositoryKeys {
      * be lost if the worker has crashed.
      */
     boolean add(Exchange exchange, String key, Optional<BlockStep.Block> block) {
-        Optional<TakenKey> kept = taken.find(key, own -> own.isHeld() && !own.hasFailed() && own.waitsFor(exchange));
+        Optional<TakenKey> kept = find(key, own -> own.isHeld() && !own.hasFailed() && own.waitsFor(exchange));
         if (kept.isPresent()) {
-            return block.isPresent() && kept.get().retry(exchange, block.get(), endings);
+            return block.isPresent() && kept.get().retry(exchange, block.get(), this);
         }
         Optional<Once.Claim> claim = await(key, exchange);
         if (claim.isEmpty()) {
@@ -112,7 +123,7 @@ public final class RepositoryKeys {
         MessageKey own = new MessageKey(key, claim.get(), exchange, settings.markAfterBlock());
         keep(own, exchange);
         // Other callers remove a failed key themselves, or want it to count as done.
-        block.ifPresentOrElse(steps -> own.begin(exchange, steps, endings), () -> own.begin(exchange, false, endings));
+        block.ifPresentOrElse(steps -> own.begin(exchange, steps, this), () -> own.begin(exchange, false, this));
         return true;
     }
 
@@ -134,7 +145,7 @@ public final class RepositoryKeys {
 
     /** Returns the keys that stay in progress for as long as the exchange waits. */
     private List<String> keptBy(Exchange exchange) {
-        return taken.all(own -> own.waitsFor(exchange) && own.isHeld()).stream()
+        return all(own -> own.waitsFor(exchange) && own.isHeld()).stream()
                 .map(TakenKey::key)
                 .toList();
     }
@@ -186,7 +197,7 @@ public final class RepositoryKeys {
     private boolean takePolled(String key, @Nullable Exchange owner) throws InterruptedException {
         if (owner != null && FolderOptions.ofLocalFile(owner).isPresent()) {
             Optional<TakenKey> file =
-                    FileKey.take(key, owner, new FileKey.RepositoryParts(settings, engine.get(), once(), endings));
+                    FileKey.take(key, owner, new FileKey.RepositoryParts(settings, engine.get(), once(), this));
             file.ifPresent(own -> keep(own, owner));
             return file.isPresent();
         }
@@ -194,9 +205,9 @@ public final class RepositoryKeys {
         if (claim.isPresent() && owner != null) {
             MessageKey own = new MessageKey(key, claim.get(), owner, false);
             keep(own, owner);
-            own.begin(owner, true, endings);
+            own.begin(owner, true, this);
         } else if (claim.isPresent()) {
-            keep(new TakenKey(key, claim.get(), null), null);
+            keep(new TakenKey(key, claim.get(), null, Completion.KEYS_END), null);
         }
         return claim.isPresent();
     }
@@ -205,8 +216,8 @@ public final class RepositoryKeys {
         defaultText.check(own.key());
         Lease lease = own.lease();
         Ticker ticker = locks.redlock().ticker();
-        taken.add(own, owner);
-        lease.addListener((lost, loss) -> taken.lost(own, ticker.nanos()));
+        enter(own, owner);
+        lease.addListener((same, loss) -> lost(own, ticker.nanos()));
         if (owner != null) {
             ParallelParts.beforeLease(owner);
             owner.getExchangeExtension().addOnCompletion(own);
@@ -215,72 +226,67 @@ public final class RepositoryKeys {
     }
 
     public boolean confirm(@Nullable Exchange caller, String key) {
-        return taken.find(key, own -> own.isOwnedBy(caller))
-                .map(own -> own.confirm(caller, endings))
+        return find(key, own -> own.isOwnedBy(caller))
+                .map(own -> own.confirm(caller, this))
                 .orElse(false);
     }
 
     public boolean remove(@Nullable Exchange caller, String key) {
-        return taken.find(key, own -> own.isOwnedBy(caller))
-                .map(own -> own.remove(caller, endings))
+        return find(key, own -> own.isOwnedBy(caller))
+                .map(own -> own.remove(caller, this))
                 .orElse(false);
     }
 
-    private final class KeyEndings implements TakenKey.Endings {
+    /** Marks the key as done. Returns true only to the one caller that has ended it, and only if the mark was written. */
+    boolean finish(TakenKey own) {
+        if (!drop(own)) {
+            return false;
+        }
+        boolean marked = own.mark();
+        if (marked) {
+            finished.finished(own.key());
+        } else {
+            countUnwritten();
+        }
+        return marked;
+    }
 
-        @Override
-        public boolean finish(TakenKey own) {
-            if (!taken.drop(own)) {
-                return false;
-            }
-            boolean marked = own.mark();
-            if (marked) {
-                finished.finished(own.key());
-            } else {
+    boolean release(TakenKey own) {
+        boolean open = dropUnmarked(own);
+        if (open) {
+            own.free();
+        }
+        return open;
+    }
+
+    /** Marks the key together with the others that the same commit or exchange ends. */
+    boolean finishInBatch(TakenKey own, Runnable ifUnwritten) {
+        boolean open = drop(own);
+        if (open) {
+            KeyBatch.finish(own.claim(), () -> {
+                ifUnwritten.run();
                 countUnwritten();
-            }
-            return marked;
+            });
         }
+        return open;
+    }
 
-        @Override
-        public boolean release(TakenKey own) {
-            boolean open = dropUnmarked(own);
-            if (open) {
-                own.free();
-            }
-            return open;
-        }
-
-        @Override
-        public boolean finishInBatch(TakenKey own, Runnable ifUnwritten) {
-            boolean open = taken.drop(own);
-            if (open) {
-                KeyBatch.finish(own.claim(), () -> {
-                    ifUnwritten.run();
-                    countUnwritten();
-                });
-            }
-            return open;
-        }
-
-        @Override
-        public void releaseInBatch(TakenKey own) {
-            if (dropUnmarked(own)) {
-                KeyBatch.free(own.claim());
-            }
-        }
-
-        @Override
-        public void releaseAll(Predicate<TakenKey> chosen) {
-            Once.closeAll(taken.all(chosen).stream()
-                    .filter(RepositoryKeys.this::dropUnmarked)
-                    .map(TakenKey::claim)
-                    .toList());
+    void releaseInBatch(TakenKey own) {
+        if (dropUnmarked(own)) {
+            KeyBatch.free(own.claim());
         }
     }
 
+    /** Frees all chosen keys together. */
+    void releaseAll(Predicate<TakenKey> chosen) {
+        Once.closeAll(all(chosen).stream()
+                .filter(this::dropUnmarked)
+                .map(TakenKey::claim)
+                .toList());
+    }
+
     private boolean dropUnmarked(TakenKey own) {
-        boolean open = taken.drop(own);
+        boolean open = drop(own);
         if (open
                 && own instanceof MessageKey key
                 && key.hasPassedBlockInTransaction()
@@ -303,20 +309,76 @@ public final class RepositoryKeys {
     }
 
     public boolean isInProgress(String key) {
-        return taken.find(key, TakenKey::isHeld).isPresent();
+        return find(key, TakenKey::isHeld).isPresent();
     }
 
     /** Whether the transaction of the calling thread has done the work for the key, and has yet to commit. */
     public boolean awaitsOwnCommit(String key) {
-        return taken.find(key, own -> own.waitsForThisThread() && !own.hasFailed())
-                .isPresent();
+        return find(key, own -> own.waitsForThisThread() && !own.hasFailed()).isPresent();
     }
 
     int inProgress() {
-        return taken.all(TakenKey::isHeld).size();
+        return all(TakenKey::isHeld).size();
     }
 
     long counted(Event event) {
         return engine.get().counters().get(event, name());
+    }
+
+    /** Replaces an entry whose lease the same owner has lost. */
+    private void enter(TakenKey own, @Nullable Exchange owner) {
+        find(own.key(), earlier -> earlier.isOwnedBy(owner)).ifPresent(this::drop);
+        synchronized (this) {
+            taken.merge(
+                    own.key(),
+                    List.of(own),
+                    (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
+        }
+    }
+
+    /**
+     * Slow work may still confirm a key after its lease was lost, but Camel never ends the key of a failed download. So
+     * each loss drops the entries that were lost longer ago than the retention.
+     */
+    private synchronized void lost(TakenKey own, long nowNanos) {
+        lost.entrySet().stream()
+                .takeWhile(entry -> nowNanos - entry.getValue() > TimeUnit.MILLISECONDS.toNanos(settings.retention()))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::drop);
+        if (entriesOf(own.key()).contains(own)) {
+            lost.put(own, nowNanos);
+        }
+    }
+
+    /** Returns true to the one caller that ends the key. */
+    private synchronized boolean drop(TakenKey own) {
+        List<TakenKey> rest = new ArrayList<>(entriesOf(own.key()));
+        boolean wasOpen = rest.remove(own);
+        if (rest.isEmpty()) {
+            taken.remove(own.key());
+        } else {
+            taken.put(own.key(), List.copyOf(rest));
+        }
+        lost.remove(own);
+        return wasOpen;
+    }
+
+    private Optional<TakenKey> find(String key, Predicate<TakenKey> wanted) {
+        for (TakenKey own : entriesOf(key)) {
+            if (wanted.test(own)) {
+                return Optional.of(own);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Passes over all keys, so a message that neither waits nor fails must not call it. */
+    private List<TakenKey> all(Predicate<TakenKey> wanted) {
+        return taken.values().stream().flatMap(List::stream).filter(wanted).toList();
+    }
+
+    private List<TakenKey> entriesOf(String key) {
+        return taken.getOrDefault(key, List.of());
     }
 }

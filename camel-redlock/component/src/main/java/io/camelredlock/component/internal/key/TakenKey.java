@@ -2,12 +2,11 @@
 package io.camelredlock.component.internal.key;
 
 import io.camelredlock.component.internal.steps.BlockStep;
+import io.camelredlock.component.internal.work.Completion;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.recipes.Once;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.apache.camel.Exchange;
-import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,31 +15,15 @@ import org.jspecify.annotations.Nullable;
  * <p>It is a completion of its exchange. Camel moves completions when one exchange continues as another, as after
  * {@code seda:}, and a route cannot remove them as it can remove properties.
  */
-class TakenKey extends SynchronizationAdapter {
-
-    /** Ends a key. A method returns true only to the one caller that has ended it. */
-    interface Endings {
-
-        /** Marks the key as done. Also returns false if the mark was not written. */
-        boolean finish(TakenKey key);
-
-        boolean release(TakenKey key);
-
-        /** Marks the key together with the others that the same commit or exchange ends. */
-        boolean finishInBatch(TakenKey key, Runnable ifUnwritten);
-
-        void releaseInBatch(TakenKey key);
-
-        /** Frees all chosen keys of the repository together. */
-        void releaseAll(Predicate<TakenKey> chosen);
-    }
+class TakenKey extends Completion {
 
     private final String key;
     private final Once.Claim claim;
     private final @Nullable String exchangeId;
     private volatile BooleanSupplier cutShort = () -> false;
 
-    TakenKey(String key, Once.Claim claim, @Nullable Exchange owner) {
+    TakenKey(String key, Once.Claim claim, @Nullable Exchange owner, int order) {
+        super(order);
         this.key = key;
         this.claim = claim;
         this.exchangeId = owner == null ? null : owner.getExchangeId();
@@ -103,18 +86,18 @@ class TakenKey extends SynchronizationAdapter {
     }
 
     /** Begins the work again if the exchange is retrying the block in which it failed, and returns whether it is. */
-    boolean retry(Exchange exchange, BlockStep.Block block, Endings endings) {
+    boolean retry(Exchange exchange, BlockStep.Block block, RepositoryKeys keys) {
         return false;
     }
 
     /** Answers the owner's call of {@code remove}. */
-    boolean remove(@Nullable Exchange caller, Endings endings) {
-        return endings.release(this);
+    boolean remove(@Nullable Exchange caller, RepositoryKeys keys) {
+        return keys.release(this);
     }
 
     /** Answers the owner's call of {@code confirm}. */
-    boolean confirm(@Nullable Exchange caller, Endings endings) {
-        return endings.finish(this);
+    boolean confirm(@Nullable Exchange caller, RepositoryKeys keys) {
+        return keys.finish(this);
     }
 
     /** Writes the mark, gives up the leases and returns whether a quorum has the mark. */

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.outage.HoldBack;
 import io.camelredlock.component.internal.steps.StepErrors;
+import io.camelredlock.component.internal.work.Completion;
 import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.ExchangeLock.HoldRules;
 import io.camelredlock.component.internal.work.ExchangeLocks;
@@ -35,8 +36,6 @@ import java.util.function.Supplier;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
-import org.apache.camel.Ordered;
-import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,7 +131,7 @@ public final class ComponentLocks {
     /** Gives a new lease to the exchange, and sets the result headers. */
     public ExchangeLock hold(Exchange exchange, Lease lease, LockPurpose purpose, LockSettings settings) {
         ExchangeLock lock = register(lease, purpose, rules(settings));
-        give(lock, exchange);
+        give(lock, purpose.names(), exchange);
         if (settings.getPermits() > 1
                 && settings instanceof Endpoint
                 && heldByParts(purpose.names(), exchange) >= settings.getPermits()) {
@@ -144,17 +143,17 @@ public final class ComponentLocks {
     /** Borrows a lock that an annotated method has left to the transaction of this thread. */
     Optional<ExchangeLock> borrowFromMethod(List<String> names, LeaseRequest request, LockSettings settings) {
         return redlock().threadLocks().borrow(request).map(entry -> {
-            LockPurpose part = new LockPurpose(LockPurpose.Kind.LOCK, names, LockPurpose.GUARD.ending());
+            LockPurpose part = new LockPurpose(LockPurpose.Kind.LOCK, names);
             ExchangeLock lock = new ExchangeLock(entry.lease(), part, rules(settings), engine, ticker(), () -> {});
             lock.endWith(entry::close);
             return lock;
         });
     }
 
-    static void give(ExchangeLock lock, Exchange exchange) {
+    static void give(ExchangeLock lock, List<String> names, Exchange exchange) {
         ExchangeLocks.add(lock, exchange);
         StepErrors.watch(exchange);
-        ResultHeaders.acquired(exchange, lock.purpose().names(), lock);
+        ResultHeaders.acquired(exchange, names, lock);
     }
 
     private long heldByParts(List<String> names, Exchange part) {
@@ -175,16 +174,10 @@ public final class ComponentLocks {
         ExchangeLocks.add(lock, exchange);
         StepErrors.watch(exchange);
         ResultHeaders.addFencingToken(exchange.getMessage(), lease);
-        exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+        exchange.getExchangeExtension().addOnCompletion(new Completion(Completion.FIRST) {
             @Override
             public void onFailure(Exchange failed) {
                 ExchangeLocks.abandonIfStillWorking(failed);
-            }
-
-            /** Before Camel removes the key. */
-            @Override
-            public int getOrder() {
-                return Ordered.HIGHEST;
             }
         });
         return lock::isCutShort;
@@ -220,19 +213,12 @@ public final class ComponentLocks {
     private void forget(Lease lease) {
         ExchangeLock lock = held.remove(lease);
         if (lock != null && lock.purpose().kind() == LockPurpose.Kind.PERMIT) {
-            heldPermits.computeIfPresent(
-                    lock.purpose().names(), (same, all) -> all.remove(lock) && all.isEmpty() ? null : all);
+            heldPermits.computeIfPresent(lock.names(), (same, all) -> all.remove(lock) && all.isEmpty() ? null : all);
         }
     }
 
     private void sweep() {
         held.values().stream().filter(ExchangeLock::isReleasedElsewhere).forEach(lock -> forget(lock.lease()));
-    }
-
-    /** Whether this component has released the lease, although the nodes may not know yet. */
-    private boolean isReleased(Lease lease) {
-        ExchangeLock lock = held.get(lease);
-        return lock != null && lock.isEnded();
     }
 
     /** Describes the exchange of this component that holds one of the resources, if any. */
@@ -273,15 +259,13 @@ public final class ComponentLocks {
     /** Finds a lease that user code has put into the exchange property. */
     private Optional<ExchangeLock> passed(Exchange exchange) {
         Lease lease = exchange.getProperty(RedlockConstants.LEASE, Lease.class);
-        boolean known = lease == null || isReleased(lease) || ExchangeLocks.hasLease(exchange, lease);
-        return known ? Optional.empty() : Optional.of(passed(lease));
-    }
-
-    /** Wraps a lease that another part of the process has put into the exchange. */
-    private ExchangeLock passed(Lease lease) {
-        ExchangeLock known = held.get(lease);
+        ExchangeLock known = lease == null ? null : held.get(lease);
+        // This component may have released the lease, although the nodes do not know yet.
+        if (lease == null || (known != null && known.isEnded()) || ExchangeLocks.hasLease(exchange, lease)) {
+            return Optional.empty();
+        }
         LockPurpose purpose = known == null ? LockPurpose.lock(lease) : known.purpose();
-        return new ExchangeLock(lease, purpose, HoldRules.PASSED, engine, ticker(), () -> forget(lease));
+        return Optional.of(new ExchangeLock(lease, purpose, HoldRules.PASSED, engine, ticker(), () -> forget(lease)));
     }
 
     boolean sharesEngineWith(ExchangeLock lock) {

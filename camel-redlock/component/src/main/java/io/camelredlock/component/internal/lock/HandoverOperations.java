@@ -4,7 +4,6 @@ package io.camelredlock.component.internal.lock;
 import io.camelredlock.component.HandoverRefusedException;
 import io.camelredlock.component.HandoverRefusedException.Reason;
 import io.camelredlock.component.LockNotHeldException;
-import io.camelredlock.component.internal.steps.StepErrors;
 import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.LockPurpose;
@@ -39,7 +38,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         return new StepResult.Pending(handing.thenApplyAsync(
                 text -> given -> {
                     ExchangeLocks.remove(lock, given);
-                    ResultHeaders.handedOver(given, lock.lease().resources());
+                    ResultHeaders.begin(given, lock.lease().resources());
                     put(text, call.handoverHeader(), given.getMessage());
                 },
                 resultThreads));
@@ -103,9 +102,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         return exchange -> {
             if (lease != null) {
                 ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), locks.rules(settings));
-                ExchangeLocks.add(lock, exchange);
-                StepErrors.watch(exchange);
-                ResultHeaders.acquired(exchange, call.resources(), lock);
+                ComponentLocks.give(lock, call.resources(), exchange);
                 return;
             }
             ResultHeaders.notAcquired(exchange, call.resources());

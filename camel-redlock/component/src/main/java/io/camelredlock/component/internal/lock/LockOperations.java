@@ -4,6 +4,8 @@ package io.camelredlock.component.internal.lock;
 import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.RedlockScope;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.steps.StepErrors;
 import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.ExchangeLocks;
@@ -41,6 +43,17 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
         };
     }
 
+    /**
+     * Whether the consumer's thread stays until the exchange has a permit. If freed, it would pull in the whole backlog of its
+     * queue, folder or table, which would then time out together. Other consumers, such as HTTP servers, are never paused.
+     * Ask before the step: an exchange that has passed another lock step may have left the consumer's thread.
+     */
+    boolean pausesConsumer(Exchange exchange) {
+        return settings.getPermits() > 1
+                && !StepErrors.hasMetLock(exchange)
+                && ConsumerTable.has(exchange, Trait.PULLS_BACKLOG);
+    }
+
     /** Acquires the lock, or re-enters it if the exchange holds it. */
     StepResult.Pending acquire(LockCall call, Exchange exchange) {
         LeaseRequest request = call.request(locks.redlock(), settings);
@@ -70,7 +83,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
                     locks::sharesEngineWith,
                     !request.timeout().isZero());
         }
-        return lent.map(lock -> done(borrower -> ComponentLocks.give(lock, borrower)));
+        return lent.map(lock -> done(borrower -> ComponentLocks.give(lock, lock.names(), borrower)));
     }
 
     /**
@@ -145,14 +158,14 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
     private void refuseWaitingForItself(List<String> resources, Exchange exchange) {
         for (ExchangeLock lock : ExchangeLocks.ownedBy(exchange, resources)) {
             if (conflicts(lock)) {
-                throw new IllegalArgumentException("the exchange holds "
-                        + lock.purpose().names() + " already and would wait for itself to acquire " + resources);
+                throw new IllegalArgumentException("the exchange holds " + lock.names()
+                        + " already and would wait for itself to acquire " + resources);
             }
         }
         for (ExchangeLock lock : ExchangeLocks.ofWaitingParent(exchange, resources)) {
             if (conflicts(lock)) {
                 throw new IllegalArgumentException("the exchange that holds "
-                        + lock.purpose().names() + " waits for this copy of it, which therefore cannot acquire "
+                        + lock.names() + " waits for this copy of it, which therefore cannot acquire "
                         + resources + ": acquire only once, before the copy is made");
             }
         }

@@ -100,7 +100,7 @@ public final class LockRules {
     /** Another member would get the lock before the tick is marked, and run the tick again. */
     static void refuseRelease(ExchangeLock lock) {
         if (lock.purpose().kind() == LockPurpose.Kind.TICK) {
-            throw new IllegalArgumentException("the lock " + lock.purpose().names()
+            throw new IllegalArgumentException("the lock " + lock.names()
                     + " of oncePerTick ends with its exchange, and cannot be released or handed over");
         }
     }
@@ -108,8 +108,8 @@ public final class LockRules {
     static void refuseHandover(ExchangeLock lock) {
         refuseRelease(lock);
         if (lock.purpose().kind() == LockPurpose.Kind.PERMIT) {
-            throw new IllegalArgumentException("permits cannot be handed over: release "
-                    + lock.purpose().names() + ", and let the other process acquire a permit");
+            throw new IllegalArgumentException("permits cannot be handed over: release " + lock.names()
+                    + ", and let the other process acquire a permit");
         }
     }
 
@@ -126,7 +126,7 @@ public final class LockRules {
 
     /** Resources that were locked together form one lease, which cannot be split. */
     static void refusePart(List<String> resources, ExchangeLock lock) {
-        List<String> held = lock.purpose().names();
+        List<String> held = lock.names();
         if (!resources.containsAll(held)) {
             throw new IllegalArgumentException("the exchange has locked " + held + " together, and"
                     + " can only release them together: name them all instead of " + resources

@@ -58,8 +58,7 @@ public final class LockedBlock extends DelegateAsyncProcessor {
             List<String> names = ResourceNames.of(value, policy.getSeparator(), exchange);
             names.forEach(defaultText::check);
             StepResult.Pending pending = operations.acquire(LockCall.acquire(names, policy), exchange);
-            boolean pauses =
-                    Backlog.pausesConsumer(policy, exchange) && names.get(0).equals(policy.getResource());
+            boolean pauses = operations.pausesConsumer(exchange) && names.get(0).equals(policy.getResource());
             boolean now = AsyncStep.resume(pending, exchange, synchronous, pauses, threads, sync -> {
                 if (!sync) {
                     enter(names, exchange, callback, false);

@@ -33,10 +33,6 @@ public final class ResultHeaders {
         begin(exchange, resources).setHeader(RedlockConstants.RELEASE, what);
     }
 
-    static void handedOver(Exchange exchange, List<String> resources) {
-        begin(exchange, resources);
-    }
-
     static void status(
             Exchange exchange, List<String> resources, Optional<ExchangeLock> lock, Optional<Holder> holder) {
         Message message = begin(exchange, resources);
@@ -47,7 +43,7 @@ public final class ResultHeaders {
         holder.ifPresent(other -> message.setHeader(RedlockConstants.HOLDER, other.memberId()));
     }
 
-    private static Message begin(Exchange exchange, List<String> resources) {
+    static Message begin(Exchange exchange, List<String> resources) {
         Message message = exchange.getMessage();
         message.removeHeader(RedlockConstants.ACQUIRED);
         message.removeHeader(RedlockConstants.FENCING_TOKEN);
@@ -65,16 +61,14 @@ public final class ResultHeaders {
         }
     }
 
+    /** Adds none for several resources, which have one token each. */
     static void addFencingToken(Message message, Lease lease) {
-        fencingToken(lease).ifPresent(token -> message.setHeader(RedlockConstants.FENCING_TOKEN, token));
-    }
-
-    /** Empty for several resources, which have one token each, and for an engine without fencing. */
-    private static Optional<Long> fencingToken(Lease lease) {
         try {
-            return lease.resources().size() == 1 ? Optional.of(lease.fencingToken()) : Optional.empty();
+            if (lease.resources().size() == 1) {
+                message.setHeader(RedlockConstants.FENCING_TOKEN, lease.fencingToken());
+            }
         } catch (IllegalStateException without) {
-            return Optional.empty();
+            // An engine without fencing has no token.
         }
     }
 }

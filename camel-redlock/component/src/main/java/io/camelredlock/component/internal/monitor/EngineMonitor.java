@@ -50,7 +50,7 @@ public final class EngineMonitor {
         meters.watch(engine.counters());
         QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
         running = new Running(engine, meters, quorum, label);
-        quorum.start();
+        engine.repeat(QuorumWatch.PERIOD, "check the quorum", quorum::check);
         return engine;
     }
 
@@ -59,8 +59,7 @@ public final class EngineMonitor {
             String label, Supplier<? extends EngineReport> report, Supplier<String> mode) {
         HealthCheckRegistry registry = HealthCheckRegistry.get(owner.getCamelContext());
         if (registry != null && healthCheck == null) {
-            RedlockHealthCheck check =
-                    new RedlockHealthCheck(label, report, mode, this::isQuorumMissing, this::duplicateJobs);
+            RedlockHealthCheck check = new RedlockHealthCheck(label, report, mode, this);
             healthCheck = registry.register(check) ? check : null; // another engine may have taken the id
         }
     }
@@ -71,14 +70,7 @@ public final class EngineMonitor {
         mbeans.register(context, mbean, keys);
         Running open = running;
         if (open != null) {
-            mbeans.register(
-                    context,
-                    new ManagedLocks(
-                            context,
-                            open.engine().redlock(),
-                            open.engine().counters().jobs()),
-                    "locks",
-                    open.label());
+            mbeans.register(context, new ManagedLocks(context, open.engine()), "locks", open.label());
         }
     }
 
@@ -112,12 +104,12 @@ public final class EngineMonitor {
         }
     }
 
-    private Map<String, List<String>> duplicateJobs() {
+    Map<String, List<String>> duplicateJobs() {
         Running open = running;
-        return open == null ? Map.of() : open.engine().counters().jobs().duplicates();
+        return open == null ? Map.of() : open.engine().jobs().duplicates();
     }
 
-    private boolean isQuorumMissing() {
+    boolean isQuorumMissing() {
         Running open = running;
         return open != null && open.quorum().isMissing();
     }

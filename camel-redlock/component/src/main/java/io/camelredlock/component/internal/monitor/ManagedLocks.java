@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Jobs;
-import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import java.util.List;
 import java.util.Map;
@@ -17,20 +17,18 @@ import org.apache.camel.api.management.ManagedResource;
 public final class ManagedLocks {
 
     private final CamelContext context;
-    private final Redlock redlock;
     private final LockActions actions;
     private final Jobs jobs;
 
-    ManagedLocks(CamelContext context, Redlock redlock, Jobs jobs) {
-        this.jobs = jobs;
+    ManagedLocks(CamelContext context, CamelEngine engine) {
+        this.jobs = engine.jobs();
         this.context = context;
-        this.redlock = redlock;
-        this.actions = new LockActions(redlock, ActionLog.JMX);
+        this.actions = new LockActions(engine.redlock(), ActionLog.JMX);
     }
 
     @ManagedAttribute(description = "The 100 oldest locks of this member, with grant, age, token, route and waiters")
     public List<Map<String, Object>> getLocks() {
-        return OwnLocks.of(context, redlock).asMaps();
+        return OwnLocks.of(context, actions.redlock()).asMaps();
     }
 
     @ManagedOperation(description = "Asks Redis who holds the lock of this name, and under which grant")

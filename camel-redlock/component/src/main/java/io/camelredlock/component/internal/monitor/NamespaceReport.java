@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.monitor;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -40,7 +39,7 @@ public record NamespaceReport(
         IDLE;
 
         public String word() {
-            return name().toLowerCase(Locale.ROOT);
+            return Meters.word(this);
         }
     }
 

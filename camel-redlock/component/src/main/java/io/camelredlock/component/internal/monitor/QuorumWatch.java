@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 /** Checks periodically whether enough nodes can vote, because an idle member sends no commands that would show it. */
 final class QuorumWatch {
 
-    private static final Duration PERIOD = Duration.ofMillis(250);
+    static final Duration PERIOD = Duration.ofMillis(250);
 
     private final CamelEngine engine;
     private final BiConsumer<Kind, String> listener;
@@ -25,16 +25,12 @@ final class QuorumWatch {
         this.checksPerTtl = Math.max(1, engine.redlock().options().ttl().dividedBy(PERIOD));
     }
 
-    void start() {
-        engine.repeat(PERIOD, "check the quorum", this::check);
-    }
-
     /** Whether the quorum has been missing for one ttl. Until then, leases may still be valid. */
     boolean isMissing() {
         return failedChecks >= checksPerTtl;
     }
 
-    private synchronized void check() {
+    synchronized void check() {
         boolean present = engine.redlock().hasQuorum();
         failedChecks = present ? 0 : failedChecks + 1;
         boolean changed = present ? reportedMissing : !reportedMissing && (everPresent || isMissing());

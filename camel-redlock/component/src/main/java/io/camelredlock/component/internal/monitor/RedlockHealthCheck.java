@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.monitor;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.camel.health.HealthCheckResultBuilder;
 import org.apache.camel.impl.health.AbstractHealthCheck;
@@ -19,20 +18,14 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
 
     private final Supplier<? extends EngineReport> reports;
     private final Supplier<String> mode;
-    private final BooleanSupplier quorumMissing;
-    private final Supplier<Map<String, List<String>>> duplicateJobs;
+    private final EngineMonitor monitor;
 
     RedlockHealthCheck(
-            String label,
-            Supplier<? extends EngineReport> reports,
-            Supplier<String> mode,
-            BooleanSupplier quorumMissing,
-            Supplier<Map<String, List<String>>> duplicateJobs) {
+            String label, Supplier<? extends EngineReport> reports, Supplier<String> mode, EngineMonitor monitor) {
         super("camel", label.startsWith("redlock") ? label : "redlock-" + label);
         this.reports = reports;
         this.mode = mode;
-        this.quorumMissing = quorumMissing;
-        this.duplicateJobs = duplicateJobs;
+        this.monitor = monitor;
     }
 
     /** Restarting the application does not repair Redis. */
@@ -45,7 +38,7 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
     protected void doCall(HealthCheckResultBuilder builder, Map<String, Object> options) {
         EngineReport report = reports.get();
         builder.details(report.asMap()).up();
-        Map<String, List<String>> duplicates = duplicateJobs.get();
+        Map<String, List<String>> duplicates = monitor.duplicateJobs();
         if (!duplicates.isEmpty()) {
             builder.detail("duplicateJobs", duplicates);
         }
@@ -63,7 +56,7 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
         State failed = spared ? State.UNKNOWN : State.DOWN;
         if (report.leaving()) {
             builder.message("the context is about to stop").state(failed);
-        } else if (quorumMissing.getAsBoolean()) {
+        } else if (monitor.isQuorumMissing()) {
             builder.message("no quorum of nodes, so this member can hold no lock or leadership: "
                             + report.engine().nodes())
                     .state(failed);

@@ -24,16 +24,6 @@ public record ServiceReport(
         List<String> missingPartitions)
         implements EngineReport {
 
-    /** A report of a service that does not balance. */
-    public ServiceReport(
-            String service,
-            EngineState engine,
-            boolean leaving,
-            Set<String> members,
-            List<NamespaceReport> namespaces) {
-        this(service, engine, leaving, members, namespaces, Map.of(), List.of());
-    }
-
     /** The routes of all namespaces that do not work although this member leads. */
     List<String> idleRoutes() {
         return namespaces.stream()

@@ -77,8 +77,6 @@ final class TransactionLimits {
     /** Loaded only if spring-tx is present. */
     private static final class Spring {
 
-        private Spring() {}
-
         static @Nullable Object managerIn(Registry beans) {
             return beans.findSingleByType(PlatformTransactionManager.class);
         }
@@ -121,8 +119,6 @@ final class TransactionLimits {
 
     /** Loaded only if camel-spring is present. */
     private static final class CamelSpring {
-
-        private CamelSpring() {}
 
         static Object unwrap(Object policy) {
             return policy instanceof SpringTransactionPolicy spring ? spring.getTransactionTemplate() : policy;

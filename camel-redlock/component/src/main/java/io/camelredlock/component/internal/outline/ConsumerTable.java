@@ -252,8 +252,6 @@ public final class ConsumerTable {
     /** Loaded only for {@code jms:}, which brings spring-tx. */
     private static final class Spring {
 
-        private Spring() {}
-
         /** Whether the manager's transactions include the broker. Those of a database's manager do not. */
         static boolean commits(Object manager, @Nullable Object connections) {
             return manager instanceof JtaTransactionManager

@@ -36,7 +36,7 @@ public final class MasterRoute implements Service, ShutdownAware {
     }
 
     /** Called before each start of the route's consumer. Camel starts it again if it aborts a stop. */
-    static void attachTo(Route route) {
+    public static void attachTo(Route route) {
         if (delegateOf(route) != PrivateFields.UNKNOWN) {
             of(route).orElseGet(() -> addTo(route)).input.setStopping(false);
             route.setShutdownRoute(ShutdownRoute.Defer);
@@ -50,7 +50,7 @@ public final class MasterRoute implements Service, ShutdownAware {
         return added;
     }
 
-    static Optional<MasterRoute> of(Route route) {
+    public static Optional<MasterRoute> of(Route route) {
         return Stream.of(route.getServices().toArray()) // a copy, because a restart of the route refills the list
                 .filter(MasterRoute.class::isInstance)
                 .map(MasterRoute.class::cast)
@@ -89,7 +89,7 @@ public final class MasterRoute implements Service, ShutdownAware {
     }
 
     /** Closes the input of the route, because the route or its context stops. */
-    void beginStop() {
+    public void beginStop() {
         input.setStopping(true);
     }
 

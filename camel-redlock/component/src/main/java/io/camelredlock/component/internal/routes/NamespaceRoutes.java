@@ -96,8 +96,6 @@ public final class NamespaceRoutes {
     /** A separate class, so that it is loaded only if camel-cluster is present. */
     private static final class Clustered {
 
-        private Clustered() {}
-
         static boolean isPolicy(Object policy) {
             return policy instanceof ClusteredRoutePolicy;
         }
@@ -109,8 +107,6 @@ public final class NamespaceRoutes {
 
     /** A separate class, so that it is loaded only if camel-master is present. */
     private static final class Master {
-
-        private Master() {}
 
         static boolean isEndpoint(Endpoint endpoint) {
             return Endpoints.withoutInterceptors(endpoint) instanceof MasterEndpoint;

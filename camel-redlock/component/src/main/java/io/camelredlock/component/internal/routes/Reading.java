@@ -26,11 +26,7 @@ public record Reading(Activity activity, List<String> waitsFor) {
     private static final int MOST_NAMED = 5;
 
     static Reading of(List<WatchedRoute> routes) {
-        Reading all = QUIET;
-        for (WatchedRoute route : routes) {
-            all = all.and(route.read());
-        }
-        return all;
+        return routes.stream().map(WatchedRoute::read).reduce(QUIET, Reading::and);
     }
 
     Reading and(Reading other) {

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.routes;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.camel.Processor;
 import org.apache.camel.Route;
 import org.apache.camel.ShutdownRoute;
 import org.apache.camel.Suspendable;
 import org.apache.camel.SuspendableService;
+import org.apache.camel.processor.aggregate.AggregateProcessor;
 import org.apache.camel.spi.ShutdownAware;
 import org.apache.camel.support.service.ServiceHelper;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +31,11 @@ final class RouteInput {
     private final Route route;
     private final Supplier<@Nullable Object> consumers;
     private final ShutdownRoute configured;
-    private final HeldMessages held;
+    private final Map<AggregateProcessor, Boolean> forces = new ConcurrentHashMap<>();
+
+    /** The steps that hold messages beyond their exchanges, as an aggregator or a wire tap does. */
+    private final List<ShutdownAware> steps;
+
     private volatile boolean stopping;
     private volatile boolean givingUp;
 
@@ -40,7 +50,10 @@ final class RouteInput {
         this.route = route;
         this.consumers = consumers;
         this.configured = route.getShutdownRoute();
-        this.held = new HeldMessages(route);
+        this.steps = route.getServices().stream()
+                .filter(service -> service instanceof Processor && service instanceof ShutdownAware)
+                .map(ShutdownAware.class::cast)
+                .toList();
     }
 
     /** Takes effect at once. */
@@ -81,11 +94,11 @@ final class RouteInput {
             return 0;
         }
         int running = running();
-        return running > 0 ? running : held.count(); // the repositories are asked only when their answer matters
+        return running > 0 ? running : heldMessages(); // the repositories are asked only when their answer matters
     }
 
     boolean hasAggregator() {
-        return held.hasAggregator();
+        return steps.stream().anyMatch(AggregateProcessor.class::isInstance);
     }
 
     private int running() {
@@ -100,7 +113,7 @@ final class RouteInput {
     void advance() {
         adjust();
         if (isFinishing() && running() == 0) {
-            held.forceCompletion();
+            forceCompletion();
         }
     }
 
@@ -146,5 +159,33 @@ final class RouteInput {
         if (consumer instanceof SuspendableService suspended && suspended.isSuspended()) {
             suspended.resume();
         }
+    }
+
+    /** Counts what an orderly stop must deliver. Camel's own count omits the groups that are being delivered. */
+    private int heldMessages() {
+        int count = 0;
+        for (ShutdownAware step : steps) {
+            count += step.getPendingExchangesSize();
+            if (step instanceof AggregateProcessor aggregator) {
+                count += groupsToForce(aggregator).size() + aggregator.getInProgressCompleteExchanges();
+            }
+        }
+        return count;
+    }
+
+    /** Delivers the groups of the aggregators with {@code forceCompletionOnStop}. May block until they are done. */
+    private void forceCompletion() {
+        for (ShutdownAware step : steps) {
+            if (step instanceof AggregateProcessor aggregator) {
+                groupsToForce(aggregator).forEach(aggregator::forceCompletionOfGroup);
+            }
+        }
+    }
+
+    private Set<String> groupsToForce(AggregateProcessor aggregator) {
+        Set<String> groups = forces.computeIfAbsent(aggregator, first -> RouteFlags.forcesCompletion(route, first))
+                ? aggregator.getAggregationRepository().getKeys()
+                : null;
+        return groups == null ? Set.of() : groups;
     }
 }

@@ -249,7 +249,7 @@ public final class TickJobs {
             job.recipe()
                     .catchUp(Duration.ofMillis(known.step().catchUp()))
                     .watch(source == null ? null : tick -> fire(job, source, tick));
-            job.engine().counters().jobs().add(job.recipe(), Jobs.ROUTE);
+            job.engine().jobs().add(job.recipe(), Jobs.ROUTE);
             closeIfReplaced(known);
             warn(known, now);
         }
@@ -300,7 +300,7 @@ public final class TickJobs {
     private static Job create(
             CamelEngine engine, String name, Schedule schedule, @Nullable TickSource source, TickTime times) {
         ScheduledJob recipe = new ScheduledJob(engine.redlock(), name, schedule);
-        engine.counters().jobs().count(recipe);
+        engine.jobs().count(recipe);
         return new Job(engine, recipe, source, times, new SharedSlots(name));
     }
 
@@ -310,7 +310,7 @@ public final class TickJobs {
 
     private static void close(Job job) {
         job.recipe().close();
-        job.engine().counters().jobs().remove(job.recipe());
+        job.engine().jobs().remove(job.recipe());
     }
 
     /** Ends the watching when the component stops. */

@@ -17,6 +17,7 @@ import io.camelredlock.component.internal.lock.ResultHeaders;
 import io.camelredlock.component.internal.lock.StepResult;
 import io.camelredlock.component.internal.routes.QuartzThreads;
 import io.camelredlock.component.internal.routes.TickSource;
+import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.component.internal.work.WorkEnd;
@@ -92,7 +93,7 @@ public final class TickStep implements EndpointStep {
         QuartzThreads.addTo(context);
         if (resource != null) {
             name = resource;
-            locks.engine().counters().jobs().prepare(resource);
+            locks.engine().jobs().prepare(resource);
             jobs.add(this, context);
         }
     }
@@ -197,20 +198,18 @@ public final class TickStep implements EndpointStep {
                 () -> !running.contains(run) || !run.lease().isValid(),
                 run::announceStop);
         String resource = job.recipe().status().name();
-        LockPurpose.Ending ending = (outcome, failure, cutShort) -> {
+        LockPurpose purpose = new LockPurpose(LockPurpose.Kind.TICK, List.of(resource));
+        ExchangeLock lock = locks.hold(exchange, run.lease(), purpose, settings);
+        WorkEnd work = lock.beginWork(exchange, (outcome, failure) -> {
+            boolean cutShort = lock.isCutShort() || (lock.hasLostLease() && outcome != WorkEnd.Outcome.DONE);
             CompletionStage<Void> written = routes.haveCutOff(outcome, failure)
                     ? run.cutOff("Camel stopped its route before the work had ended")
                     : complete(run, outcome, failure, cutShort);
             written.toCompletableFuture().join();
             running.remove(run);
             jobs.running().remove(resource, run);
-        };
-        LockPurpose purpose = new LockPurpose(LockPurpose.Kind.TICK, List.of(resource), ending);
-        jobs.running()
-                .add(
-                        resource,
-                        run,
-                        locks.hold(exchange, run.lease(), purpose, settings).beginWork(exchange));
+        });
+        jobs.running().add(resource, run, work);
     }
 
     /** Asks the nodes for the holder after a timeout, because the status of the job names only a member that has begun a run. */

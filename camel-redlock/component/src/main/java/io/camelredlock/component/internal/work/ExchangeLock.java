@@ -116,6 +116,10 @@ public final class ExchangeLock {
         return purpose;
     }
 
+    public List<String> names() {
+        return purpose.names();
+    }
+
     public boolean isManual() {
         return rules.scope() == RedlockScope.manual;
     }
@@ -146,7 +150,8 @@ public final class ExchangeLock {
         return !isEnded() && purpose.names().stream().anyMatch(resources::contains);
     }
 
-    void heldBy(Function<Exchange, String> description, Predicate<Exchange> owns, @Nullable String route) {
+    void heldBy(Function<Exchange, String> description, Predicate<Exchange> owns, @Nullable String route, Site place) {
+        site = place;
         owner = owns;
         holder = description;
         routeId = route;
@@ -187,12 +192,11 @@ public final class ExchangeLock {
     }
 
     /** Begins the work of a tick, which must end before its lease is released. */
-    public WorkEnd beginWork(Exchange exchange) {
+    public WorkEnd beginWork(Exchange exchange, WorkEnd.Listener listener) {
         CompletableFuture<?> workEnded = new CompletableFuture<>();
         WorkEnd end = WorkEnd.ofExchange(exchange, (outcome, failure) -> {
             try {
-                purpose.ending()
-                        .ended(outcome, failure, isCutShort() || (hasLostLease() && outcome != WorkEnd.Outcome.DONE));
+                listener.ended(outcome, failure);
             } finally {
                 workEnded.complete(null);
             }
@@ -203,10 +207,6 @@ public final class ExchangeLock {
 
     public Optional<WorkEnd> work() {
         return Optional.ofNullable(work).map(Work::end);
-    }
-
-    void acquiredAt(Site place) {
-        site = place;
     }
 
     Site site() {
@@ -233,7 +233,7 @@ public final class ExchangeLock {
 
     /** Returns a lock on the same lease for a later exchange. Its end completes the future, and releases nothing. */
     ExchangeLock lend(List<String> names, HoldRules ofBorrower, CompletableFuture<Release> returned) {
-        LockPurpose part = new LockPurpose(purpose.kind(), names, purpose.ending());
+        LockPurpose part = new LockPurpose(purpose.kind(), names);
         ExchangeLock lent = new ExchangeLock(lease, part, ofBorrower, engine, ticker, onReleased);
         lent.loan = returned;
         return lent;
@@ -407,7 +407,7 @@ public final class ExchangeLock {
         return !ended && hasLostLease();
     }
 
-    private boolean hasLostLease() {
+    public boolean hasLostLease() {
         return abandoned || lease.loss().filter(ExchangeLock::isUnwanted).isPresent();
     }
 

@@ -13,12 +13,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
-import org.apache.camel.Ordered;
 import org.apache.camel.Route;
 import org.apache.camel.spi.SynchronizationRouteAware;
 import org.apache.camel.spi.UnitOfWork;
 import org.apache.camel.support.ExchangeHelper;
-import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * as another, so ownership needs no list of the ways in which Camel copies exchanges. A copy holds its own acquisitions
  * separately, so parallel parts of one unit of work exclude each other.
  */
-public final class ExchangeLocks extends SynchronizationAdapter implements SynchronizationRouteAware {
+public final class ExchangeLocks extends Completion implements SynchronizationRouteAware {
 
     /** The locks of the exchange first, and then those of its originals. */
     private static final ExchangeState<List<ExchangeLocks>> SEEN = new ExchangeState<>("CamelRedlockHolds");
@@ -44,6 +42,7 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
     private volatile @Nullable UnitOfWork owner;
 
     private ExchangeLocks(Exchange exchange) {
+        super(LOCKS_END);
         this.exchangeId = exchange.getExchangeId();
         this.owner = exchange.getUnitOfWork();
     }
@@ -63,11 +62,10 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
             lock.acquiredInCompletion();
         }
         ExchangeLocks kept = keep(lock, exchange);
-        lock.acquiredAt(new ExchangeLock.Site(ExchangeHelper.getRoute(exchange), Transactions.current(exchange)));
-        lock.heldBy(
-                kept::describe,
-                kept::isOwnedBy,
-                entry.routeId().isEmpty() ? exchange.getFromRouteId() : entry.routeId());
+        String routeId = entry.routeId().isEmpty() ? exchange.getFromRouteId() : entry.routeId();
+        ExchangeLock.Site site =
+                new ExchangeLock.Site(ExchangeHelper.getRoute(exchange), Transactions.current(exchange));
+        lock.heldBy(kept::describe, kept::isOwnedBy, routeId, site);
     }
 
     /** Re-enters a lock that the exchange holds or was passed. */
@@ -315,7 +313,7 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
         ReleasePace pace = new ReleasePace();
         for (ExchangeLock lock : held.all()) {
             if (!lock.isManual()) {
-                hadNamedLock |= !lock.isEnded() && !lock.purpose().names().isEmpty();
+                hadNamedLock |= !lock.isEnded() && !lock.names().isEmpty();
                 LockEnd.atCompletion(lock, exchange, pace);
             }
         }
@@ -350,11 +348,5 @@ public final class ExchangeLocks extends SynchronizationAdapter implements Synch
         if (isOver) {
             showLast(seen(exchange, LockSet::newestOpen), exchange);
         }
-    }
-
-    /** Releases after other completions, such as file moves and acknowledgements. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST;
     }
 }

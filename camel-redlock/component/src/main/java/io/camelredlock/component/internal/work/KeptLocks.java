@@ -73,8 +73,7 @@ public final class KeptLocks {
             ShapeWarnings.transactionKeepsManyLocks(lock.site().route(), MANY);
         }
         if (transaction.isReadOnly()) {
-            ShapeWarnings.readOnlyTransactionKeepsLock(
-                    lock.site().route(), lock.purpose().names());
+            ShapeWarnings.readOnlyTransactionKeepsLock(lock.site().route(), lock.names());
         }
         lock.releaseAfter(kept.freed.thenCompose(free -> kept.returned));
         transaction.whenLocksEnd(() -> locks.free(kept));
@@ -83,17 +82,15 @@ public final class KeptLocks {
     /** Returns whether this lock has made them many. */
     private synchronized boolean add(Kept kept) {
         int before = byName.size();
-        kept.lock
-                .purpose()
-                .names()
-                .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>(1))
-                        .add(kept));
+        for (String name : kept.lock.names()) {
+            byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(kept);
+        }
         return before < MANY && byName.size() >= MANY;
     }
 
     private void free(Kept kept) {
         synchronized (this) {
-            for (String name : kept.lock.purpose().names()) {
+            for (String name : kept.lock.names()) {
                 byName.computeIfPresent(name, (same, all) -> all.remove(kept) && all.isEmpty() ? null : all);
             }
             if (byName.isEmpty() && equals(OF_THREAD.get())) {
@@ -168,7 +165,7 @@ public final class KeptLocks {
         for (Kept kept : named(names.subList(0, 1))) {
             ExchangeLock lock = kept.lock;
             boolean fits = lock.purpose().kind() == LockPurpose.Kind.LOCK
-                    && lock.purpose().names().containsAll(names)
+                    && lock.names().containsAll(names)
                     && !kept.latest.hasMinHold()
                     && onEngine.test(lock);
             boolean isFree = kept.returned.isDone() && !lock.isLentToCall();
@@ -200,8 +197,7 @@ public final class KeptLocks {
             return;
         }
         if (kept.lock.purpose().kind() == LockPurpose.Kind.LOCK) {
-            ShapeWarnings.keptLockIsReleased(
-                    kept.lock.site().route(), kept.lock.purpose().names());
+            ShapeWarnings.keptLockIsReleased(kept.lock.site().route(), kept.lock.names());
         }
         free(kept);
     }

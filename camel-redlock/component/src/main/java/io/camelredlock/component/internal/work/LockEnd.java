@@ -74,8 +74,7 @@ public final class LockEnd {
         }
         Transaction first = lock.site().transaction();
         if (wanted && !lock.isLentToCall() && (current != null || (first != null && !first.hasEnded()))) {
-            ShapeWarnings.lockEndsBeforeCommit(
-                    lock.site().route(), lock.purpose().names());
+            ShapeWarnings.lockEndsBeforeCommit(lock.site().route(), lock.names());
         }
         return false;
     }

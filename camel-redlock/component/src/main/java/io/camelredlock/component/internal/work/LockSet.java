@@ -144,7 +144,7 @@ final class LockSet {
         }
 
         void add(ExchangeLock lock) {
-            List<Object> keys = new ArrayList<>(lock.purpose().names());
+            List<Object> keys = new ArrayList<>(lock.names());
             keys.add(lock.lease());
             keys.addAll(lock.entries().all());
             keys.forEach(key ->

@@ -2,8 +2,6 @@
 package io.camelredlock.component.internal.work;
 
 import org.apache.camel.Exchange;
-import org.apache.camel.Ordered;
-import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Other exchanges on that thread, such as the parts of a split, end earlier. Their keys and ticks wait for this one,
  * because its failure undoes what they have sent in the consumer's session. Thread-safe.
  */
-public final class MessageTransaction extends SynchronizationAdapter {
+public final class MessageTransaction extends Completion {
 
     private static final ThreadLocal<@Nullable MessageTransaction> OF_THREAD = new ThreadLocal<>();
 
@@ -19,6 +17,7 @@ public final class MessageTransaction extends SynchronizationAdapter {
     private final String exchangeId;
 
     private MessageTransaction(String exchangeId) {
+        super(PARTS_END);
         this.exchangeId = exchangeId;
     }
 
@@ -61,11 +60,5 @@ public final class MessageTransaction extends SynchronizationAdapter {
     @Override
     public boolean allowHandover() {
         return false;
-    }
-
-    /** The keys of the parts are marked before the keys and locks around them end. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST - 2;
     }
 }

@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
-import org.apache.camel.Ordered;
 import org.apache.camel.spi.Synchronization;
 import org.apache.camel.spi.UnitOfWork;
-import org.apache.camel.support.SynchronizationAdapter;
 import org.apache.camel.support.UnitOfWorkHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * their locks in mid-work, and never release those that they acquire later. So a part that takes a lease keeps its
  * completions in a {@link PartUnit} until it ends. They then run when the whole completes, or at once if it already has.
  */
-public final class ParallelParts extends SynchronizationAdapter {
+public final class ParallelParts extends Completion {
 
     private static final ExchangeState<ParallelParts> RUN = new ExchangeState<>("CamelRedlockParallelParts");
     private static final ExchangeState<PartUnit> PART = new ExchangeState<>("CamelRedlockParallelPart");
@@ -39,6 +37,7 @@ public final class ParallelParts extends SynchronizationAdapter {
     private WorkEnd.@Nullable Outcome outcome;
 
     private ParallelParts(Exchange whole) {
+        super(PARTS_END);
         wholeId = whole.getExchangeId();
         shared = whole.getUnitOfWork();
         hadCaught = WorkEnd.hasCaught(whole);
@@ -130,11 +129,5 @@ public final class ParallelParts extends SynchronizationAdapter {
     @Override
     public boolean allowHandover() {
         return false;
-    }
-
-    /** After file moves and acknowledgements, and before the locks of the whole are released. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST - 2;
     }
 }

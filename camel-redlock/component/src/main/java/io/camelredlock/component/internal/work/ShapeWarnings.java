@@ -2,8 +2,9 @@
 package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.internal.monitor.SafeText;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import org.apache.camel.Exchange;
@@ -17,21 +18,16 @@ import org.slf4j.LoggerFactory;
 public final class ShapeWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShapeWarnings.class);
-    private static final Set<Route> WARNED_OF_KAMELET = routes();
-    private static final Set<Route> WARNED_OF_PERMITS = routes();
-    private static final Set<Route> WARNED_OF_COMMIT = routes();
-    private static final Set<Route> WARNED_OF_WAIT = routes();
-    private static final Set<Route> WARNED_OF_READ_ONLY = routes();
-    private static final Set<Route> WARNED_OF_MANY = routes();
+    private static final Map<Route, Set<String>> WARNED = new WeakHashMap<>();
 
     private ShapeWarnings() {}
 
-    private static Set<Route> routes() {
-        return Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private static synchronized boolean isFirst(Route route, String shape) {
+        return WARNED.computeIfAbsent(route, first -> new HashSet<>()).add(shape);
     }
 
     static void lockEndsWithKamelet(Route route) {
-        if (WARNED_OF_KAMELET.add(route)) {
+        if (isFirst(route, "kamelet")) {
             LOG.warn(
                     "A lock that the Kamelet '{}' acquires ends with the Kamelet, and does not cover the calling route."
                             + " Acquire it in that route or behind direct:, or use RedlockPolicy if only the Kamelet"
@@ -41,7 +37,7 @@ public final class ShapeWarnings {
     }
 
     static void lockEndsBeforeCommit(@Nullable Route route, List<String> names) {
-        if (route != null && WARNED_OF_COMMIT.add(route)) {
+        if (route != null && isFirst(route, "commit")) {
             LOG.warn(
                     "Route '{}' releases the lock {} before its transaction has ended, so the next holder may read old"
                             + " data. The lock ends with its exchange, which here is a part of a split or has"
@@ -53,7 +49,7 @@ public final class ShapeWarnings {
     }
 
     static void keptLockIsReleased(@Nullable Route route, List<String> names) {
-        if (route != null && WARNED_OF_WAIT.add(route)) {
+        if (route != null && isFirst(route, "wait")) {
             LOG.warn(
                     "The lock {} of route '{}' is released before its transaction has ended, so the next holder may read"
                             + " old data. Either the transaction is about to wait, and keeping the lock could deadlock, or"
@@ -65,7 +61,7 @@ public final class ShapeWarnings {
     }
 
     static void readOnlyTransactionKeepsLock(@Nullable Route route, List<String> names) {
-        if (route != null && WARNED_OF_READ_ONLY.add(route)) {
+        if (route != null && isFirst(route, "read-only")) {
             LOG.warn(
                     "A read-only transaction keeps the lock {} of route '{}' until it ends, because it could still write."
                             + " If the lock protects nothing in that transaction, set holdUntilCommit=false on the step or"
@@ -76,7 +72,7 @@ public final class ShapeWarnings {
     }
 
     static void transactionKeepsManyLocks(@Nullable Route route, int count) {
-        if (route != null && WARNED_OF_MANY.add(route)) {
+        if (route != null && isFirst(route, "many")) {
             LOG.warn(
                     "A transaction that calls route '{}' keeps {} locks or more until it ends, and this member must extend"
                             + " them all. Commit in smaller batches, or set holdUntilCommit=false on the step or policy."
@@ -88,7 +84,7 @@ public final class ShapeWarnings {
 
     public static void partsHoldAllPermits(Exchange part) {
         Route route = ExchangeHelper.getRoute(part);
-        if (route != null && WARNED_OF_PERMITS.add(route)) {
+        if (route != null && isFirst(route, "permits")) {
             LOG.warn(
                     "Parallel parts with shareUnitOfWork hold all permits in route '{}', and keep them until the last"
                             + " part has ended, so further parts time out. Add a release step after the work, use"

@@ -15,17 +15,9 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /** Lends the locks of routes to the Java code that their steps call, and to later calls of their transaction. Thread-safe. */
-public final class StepCalls implements ThreadLocks.Host {
+public record StepCalls(CamelEngine engine, CamelContext context) implements ThreadLocks.Host {
 
     private static final ThreadLocal<@Nullable Exchange> CALLER = new ThreadLocal<>();
-
-    private final CamelEngine engine;
-    private final CamelContext context;
-
-    private StepCalls(CamelEngine engine, CamelContext context) {
-        this.engine = engine;
-        this.context = context;
-    }
 
     /** Returns the engine as Java code gets it. */
     public static Redlock attachTo(CamelEngine engine, CamelContext context) {

@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
-import org.apache.camel.Ordered;
 import org.apache.camel.support.ExchangeHelper;
-import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -317,11 +315,12 @@ public final class WorkEnd {
     }
 
     /** Reports the end of one leg. It stays with its exchange when Camel moves the other completions. */
-    private final class LegEnd extends SynchronizationAdapter {
+    private final class LegEnd extends Completion {
 
         private final WorkMachine.Leg leg;
 
         LegEnd(WorkMachine.Leg leg) {
+            super(confined ? KEYS_END : LOCKS_END);
             this.leg = leg;
         }
 
@@ -344,12 +343,6 @@ public final class WorkEnd {
             return false;
         }
 
-        /** After file moves and acknowledgements. A key is marked before the locks around it are released. */
-        @Override
-        public int getOrder() {
-            return confined ? Ordered.LOWEST - 1 : Ordered.LOWEST;
-        }
-
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof LegEnd end && leg.equals(end.leg);
@@ -362,9 +355,13 @@ public final class WorkEnd {
     }
 
     /** Moves with the completions of the exchange, and adds a leg for each exchange that takes them over. */
-    private final class Follower extends SynchronizationAdapter {
+    private final class Follower extends Completion {
 
         private volatile boolean moved;
+
+        Follower() {
+            super(FIRST);
+        }
 
         /** Runs before all legs, and collects those of the parts, so that the first one can end them in one batch. */
         @Override
@@ -379,11 +376,6 @@ public final class WorkEnd {
                 PARTS.set(exchange, parts);
             }
             parts.legs().add(lastLeg());
-        }
-
-        @Override
-        public int getOrder() {
-            return Ordered.HIGHEST;
         }
 
         @Override
