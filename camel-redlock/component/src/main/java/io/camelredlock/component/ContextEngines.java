@@ -2,8 +2,8 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.monitor.EngineActions;
 import io.camelredlock.component.internal.monitor.EngineReport;
-import io.camelredlock.component.internal.monitor.JobActions;
 import io.camelredlock.component.internal.monitor.OwnLocks;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.Redlock;
@@ -136,7 +136,7 @@ record ContextEngines(CamelContext context) {
                 ? new Snapshot(
                         report,
                         OwnLocks.of(context, engine.get().redlock()),
-                        JobActions.asMaps(engine.get().jobs()))
+                        EngineActions.jobsOf(engine.get().jobs()))
                 : new Snapshot(report, OwnLocks.NONE, List.of());
     }
 

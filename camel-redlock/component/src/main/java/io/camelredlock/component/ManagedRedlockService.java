@@ -61,9 +61,7 @@ public final class ManagedRedlockService {
 
     @ManagedAttribute(description = "All namespaces that this member has used")
     public List<String> getNamespaces() {
-        return service.report().namespaces().stream()
-                .map(NamespaceReport::namespace)
-                .toList();
+        return service.namespaces();
     }
 
     @ManagedAttribute(description = "How many namespaces each member should lead; empty unless balance is set")

@@ -4,17 +4,15 @@ package io.camelredlock.component;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.component.internal.monitor.ActionLog;
-import io.camelredlock.component.internal.monitor.JobActions;
-import io.camelredlock.component.internal.monitor.LockActions;
-import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.EngineActions;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.recipes.ScheduledJob;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +98,8 @@ public final class RedlockAdmin {
      * @return a sentence for the operator
      */
     public String runAgain(String job) {
-        return new JobActions(engines.engine(service).jobs(), log).runAgain(job);
+        CamelEngine engine = engines.engine(service);
+        return new EngineActions(engine.redlock(), engine.jobs(), log).runAgain(job);
     }
 
     /**
@@ -137,22 +136,17 @@ public final class RedlockAdmin {
         engines.engineOf(engine).ifPresent(owner -> owner.jobs().keepEngineUntil(until));
     }
 
-    private LockActions locks() {
-        return new LockActions(engines.redlock(service), log);
+    private EngineActions locks() {
+        return new EngineActions(
+                engines.redlock(service), engines.engine(service).jobs(), log);
     }
 
     private NamespaceActions namespace(String name) {
         Optional<RedlockClusterService> chosen = engines.service(service);
+        Stream<String> known = chosen.stream().flatMap(found -> found.views().namespaces().stream());
         return chosen.flatMap(found -> found.views().peek(name))
                 .map(election -> new NamespaceActions(election, log))
                 .orElseThrow(() -> new IllegalArgumentException("This member has no namespace " + SafeText.quoted(name)
-                        + ". It has " + chosen.map(RedlockAdmin::namespaces).orElse(List.of()) + "."));
-    }
-
-    private static List<String> namespaces(RedlockClusterService service) {
-        return service.views().report().namespaces().stream()
-                .map(NamespaceReport::namespace)
-                .map(SafeText::quoted)
-                .toList();
+                        + ". It has " + known.map(SafeText::quoted).toList() + "."));
     }
 }

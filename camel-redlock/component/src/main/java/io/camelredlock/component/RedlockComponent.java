@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.engine.ComponentOptions;
 import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.lock.LockName;
-import io.camelredlock.component.internal.lock.RawUris;
 import io.camelredlock.component.internal.monitor.LockRoutes;
+import io.camelredlock.component.internal.options.BeanOptions;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.outline.Features;
 import io.camelredlock.component.internal.steps.StepInterceptor;
@@ -17,6 +16,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.spi.Metadata;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public class RedlockComponent extends DefaultComponent implements SSLContextParametersAware, Features.Locks {
 
     private final PropertyConfigurer endpointOptions = new OptionConfigurer(new RedlockEndpointConfigurer());
-    private final PropertyConfigurer options = new ComponentOptions(new RedlockComponentConfigurer());
+    private final PropertyConfigurer options = new ComponentOptions();
     private final ComponentEngine engine = new ComponentEngine(this);
     private final TickJobs ticks = new TickJobs(engine.locks());
 
@@ -66,7 +66,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     public Endpoint createEndpoint(String uri, @Nullable Map<String, Object> properties) throws Exception {
         Optional<LockName.Written> lockName = LockName.in(uri);
         // A dynamic step may pass its URI normalized, and a second pass would decode its escapes once more.
-        boolean isNormalized = uri.contains("%") && RawUris.isNormalized(uri);
+        boolean isNormalized = uri.contains("%") && LockName.isNormalized(uri);
         String normalized = isNormalized ? uri : URISupport.normalizeUri(uri);
         URI encoded = new URI(UnsafeUriCharactersEncoder.encode(normalized));
         Map<String, Object> decoded = new LinkedHashMap<>(URISupport.parseParameters(encoded));
@@ -159,5 +159,29 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
     @Override
     public void setUseGlobalSslContextParameters(boolean useGlobalSslContextParameters) {
         this.useGlobalSslContextParameters = useGlobalSslContextParameters;
+    }
+
+    /** Single options override a {@code configuration} object, in whichever order Camel sets them. */
+    private static final class ComponentOptions extends OptionConfigurer {
+
+        private final Map<String, Object> given = new LinkedHashMap<>();
+
+        ComponentOptions() {
+            super(new RedlockComponentConfigurer());
+        }
+
+        @Override
+        public boolean configure(
+                @Nullable CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
+            boolean isKnown = super.configure(context, target, name, value, ignoreCase);
+            if (name.equalsIgnoreCase("configuration")) {
+                given.forEach((option, earlier) -> super.configure(context, target, option, earlier, true));
+            } else if (isKnown) {
+                given.put(name, value);
+            } else {
+                new BeanOptions(target.getClass()).warnOfUnknown(name);
+            }
+            return isKnown;
+        }
     }
 }

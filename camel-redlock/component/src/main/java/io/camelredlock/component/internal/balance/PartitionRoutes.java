@@ -63,8 +63,8 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
             context.getManagementStrategy().addEventNotifier(reloadWatch);
         }
         if (context.getStatus() == ServiceStatus.Initializing) {
-            onContextInitializing(
-                    context); // Camel is already making these calls, and skips a strategy that is this new
+            // Camel is already making these calls, and skips a strategy that is this new.
+            onContextInitializing(context);
         }
     }
 

@@ -90,7 +90,10 @@ public final class ClusterViews extends LifecycleStrategySupport {
         users.computeIfPresent(view, (released, count) -> count > 1 ? count - 1 : null);
     }
 
-    /** When a service restarts, Camel up to 4.22 would also start its released views, which could win a leadership that no route uses. */
+    /**
+     * When a service restarts, Camel up to 4.22 would also start its released views, which could win a leadership that
+     * no route uses.
+     */
     private synchronized void startViewsInUse() {
         users.keySet().forEach(CamelClusterView::start);
     }
@@ -165,7 +168,10 @@ public final class ClusterViews extends LifecycleStrategySupport {
         elections.values().forEach(NamespaceElection::followContext);
     }
 
-    /** Runs before Camel stops a route. Closes the {@code master:} routes first, because they may feed the aggregators of others. */
+    /**
+     * Runs before Camel stops a route. Closes the {@code master:} routes first, because they may feed the aggregators
+     * of others.
+     */
     @Override
     public void onContextStopping(CamelContext context) {
         context.getRoutes().forEach(route -> MasterRoute.of(route).ifPresent(MasterRoute::beginStop));
@@ -177,7 +183,9 @@ public final class ClusterViews extends LifecycleStrategySupport {
         }
         member.engineIfOpen()
                 .ifPresent(open -> member.listenerCalls()
-                        .await(member.shutdownTimeout(), open.redlock().ticker()));
+                        .await(
+                                CamelEngine.shutdownTimeout(context),
+                                open.redlock().ticker()));
     }
 
     private void logDrain() {
@@ -204,6 +212,10 @@ public final class ClusterViews extends LifecycleStrategySupport {
     @Override
     public void onContextStopped(CamelContext context) {
         service.shutdown();
+    }
+
+    public List<String> namespaces() {
+        return elections.keySet().stream().sorted().toList();
     }
 
     public ServiceStatus status() {
@@ -237,8 +249,11 @@ public final class ClusterViews extends LifecycleStrategySupport {
         if (service.isBalance()) {
             member.startBalancing(engine, elections.values());
         }
-        new IdleWatch(elections.values(), member.routes(), engine, Duration.ofMillis(service.getResignWhenIdle()))
-                .start();
+        IdleWatch idle = new IdleWatch(member.routes(), engine, Duration.ofMillis(service.getResignWhenIdle()));
+        engine.repeat(
+                IdleWatch.PERIOD,
+                "check for idle routes",
+                () -> elections.values().forEach(idle::trigger));
     }
 
     private void membersChanged() {

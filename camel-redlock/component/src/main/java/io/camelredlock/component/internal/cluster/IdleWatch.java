@@ -4,17 +4,16 @@ package io.camelredlock.component.internal.cluster;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.routes.ConsumerRetry;
+import io.camelredlock.component.internal.routes.ConsumerRetry.Term;
 import io.camelredlock.component.internal.routes.IdleRoutes;
 import io.camelredlock.component.internal.routes.RouteIndex;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.camel.Route;
-import org.apache.camel.cluster.CamelClusterView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,13 +24,12 @@ import org.slf4j.LoggerFactory;
 public final class IdleWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(IdleWatch.class);
-    private static final Duration PERIOD = Duration.ofMillis(500);
+    static final Duration PERIOD = Duration.ofMillis(500);
     private static final long SHORTEST_LIMIT_MILLIS = 2_000;
 
     /** The time that other members get to take over; longer than camel-master needs to start a consumer. */
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
-    private final Collection<NamespaceElection> elections;
     private final RouteIndex routes;
     private final CamelEngine engine;
     private final Duration limit;
@@ -40,8 +38,7 @@ public final class IdleWatch {
     private final Map<NamespaceElection, WatchedTerm> terms = new HashMap<>();
 
     /** With a limit of zero, the member never resigns. */
-    IdleWatch(Collection<NamespaceElection> elections, RouteIndex routes, CamelEngine engine, Duration limit) {
-        this.elections = elections;
+    IdleWatch(RouteIndex routes, CamelEngine engine, Duration limit) {
         this.routes = routes;
         this.engine = engine;
         this.limit = limit;
@@ -55,11 +52,7 @@ public final class IdleWatch {
         return millis;
     }
 
-    void start() {
-        engine.repeat(PERIOD, "check for idle routes", () -> elections.forEach(this::trigger));
-    }
-
-    private void trigger(NamespaceElection election) {
+    void trigger(NamespaceElection election) {
         if (election.takesWork()) {
             terms.compute(
                             election,
@@ -72,7 +65,7 @@ public final class IdleWatch {
     }
 
     /** One term of one namespace. Its checks run one at a time, and a slow one delays no other namespace. */
-    private final class WatchedTerm implements ConsumerRetry.Term {
+    private final class WatchedTerm {
 
         private final NamespaceElection election;
         private final OptionalLong token;
@@ -99,30 +92,20 @@ public final class IdleWatch {
             }
             Set<Route> masters = Set.copyOf(routes.mastersOf(election.namespace()));
             retries.keySet().retainAll(masters);
+            Term term =
+                    new Term(election.view(), this::takesWork, this::holdsLease, election.listeners()::remindMasters);
             for (Route route : masters) {
-                retries.computeIfAbsent(route, first -> new ConsumerRetry(route, this, now))
+                retries.computeIfAbsent(route, first -> new ConsumerRetry(route, term, now))
                         .check(now, engine.routes());
             }
         }
 
-        @Override
-        public CamelClusterView view() {
-            return election.view();
-        }
-
-        @Override
-        public boolean takesWork() {
+        boolean takesWork() {
             return election.takesWork() && holdsLease();
         }
 
-        @Override
-        public boolean holdsLease() {
+        boolean holdsLease() {
             return token.isPresent() && token.equals(election.fencingToken());
-        }
-
-        @Override
-        public void remindMaster() {
-            election.listeners().remindMasters();
         }
     }
 }

@@ -11,7 +11,7 @@ import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.options.EngineOptions;
 import io.camelredlock.component.internal.routes.RouteIndex;
-import java.time.Duration;
+import io.camelredlock.core.Membership;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,7 +38,8 @@ public final class LocalMember {
     private final EventFactory events;
     private final Consumer<CamelEngine> onOpen;
     private final EngineMonitor monitor;
-    private final MemberWatch memberWatch;
+    private final Runnable onMembersChanged;
+    private final MemberWatch memberWatch = new MemberWatch();
     private final RouteIndex routes = new RouteIndex();
     private final ListenerCalls listenerCalls = new ListenerCalls();
 
@@ -59,10 +60,7 @@ public final class LocalMember {
         this.events = events;
         this.onOpen = onOpen;
         this.monitor = new EngineMonitor(service);
-        this.memberWatch = new MemberWatch((kind, member) -> {
-            publish(kind, null, member);
-            onMembersChanged.run();
-        });
+        this.onMembersChanged = onMembersChanged;
     }
 
     /** Rejects invalid options before any traffic. Camel calls this again at each restart. */
@@ -150,8 +148,10 @@ public final class LocalMember {
                 : Objects.requireNonNullElse(options.get().getMemberId(), "not started");
     }
 
+    /** The known members; empty while this one is not in the cluster. */
     public Set<String> members() {
-        return memberWatch.members();
+        Membership present = memberWatch.membership;
+        return present == null ? Set.of() : present.members();
     }
 
     /**
@@ -165,10 +165,6 @@ public final class LocalMember {
         return routes;
     }
 
-    Duration shutdownTimeout() {
-        return CamelEngine.shutdownTimeout(service.getCamelContext());
-    }
-
     ListenerCalls listenerCalls() {
         return listenerCalls;
     }
@@ -180,5 +176,47 @@ public final class LocalMember {
     void publish(Kind kind, @Nullable NamespaceReport namespace, String detail) {
         balancer().ifPresent(Balancer::wake);
         monitor.publish(events.create(service, kind, namespace, detail));
+    }
+
+    /** Registers this member in the cluster and reports the members that join or leave, one at a time. */
+    private final class MemberWatch {
+
+        private final Runnable update = this::update;
+        private volatile @Nullable Membership membership;
+        private Set<String> reported = Set.of();
+
+        synchronized void start(Membership cluster) {
+            if (membership == null) {
+                membership = cluster;
+                reported = Set.of();
+                cluster.join();
+                cluster.watch(update);
+            }
+        }
+
+        synchronized void stop() {
+            Membership left = membership;
+            membership = null;
+            if (left != null) {
+                left.unwatch(update);
+                left.leave();
+            }
+        }
+
+        private synchronized void update() {
+            if (membership == null) {
+                return;
+            }
+            Set<String> before = reported;
+            Set<String> now = members();
+            reported = now;
+            before.stream().filter(id -> !now.contains(id)).forEach(id -> report(Kind.MEMBER_LEFT, id));
+            now.stream().filter(id -> !before.contains(id)).forEach(id -> report(Kind.MEMBER_JOINED, id));
+        }
+
+        private void report(Kind kind, String member) {
+            publish(kind, null, member);
+            onMembersChanged.run();
+        }
     }
 }

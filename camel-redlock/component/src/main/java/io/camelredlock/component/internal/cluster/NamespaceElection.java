@@ -346,7 +346,7 @@ public final class NamespaceElection implements BalancedElection {
 
         @Override
         public Duration shutdownTimeout() {
-            return member.shutdownTimeout();
+            return CamelEngine.shutdownTimeout(view.getClusterService().getCamelContext());
         }
 
         @Override

@@ -63,7 +63,10 @@ public final class Jobs {
                 name));
     }
 
-    /** Shows a job to the operators. The owner is the code that declares it, and has to remove it. Without one, a later job of its name replaces it. */
+    /**
+     * Shows a job to the operators. The owner is the code that declares it, and has to remove it. Without one, a later
+     * job of its name replaces it.
+     */
     public void add(ScheduledJob job, @Nullable String owner) {
         String name = job.status().name();
         List<String> owners = owners(jobs.merge(

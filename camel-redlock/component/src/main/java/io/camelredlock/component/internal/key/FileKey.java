@@ -55,6 +55,10 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             return unrouted.getMessage().getHeader(name, "", String.class);
         }
 
+        long number(String header) {
+            return unrouted.getMessage().getHeader(header, 0L, Long.class);
+        }
+
         /** Camel updates this object when the read lock has stopped waiting. Unlike a header, no route can clear it. */
         GenericFile<?> file() {
             return (GenericFile<?>) unrouted.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE);
@@ -71,7 +75,8 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
         /** Returns the key of the file in another state. Empty if the state or the key is the same. */
         Optional<String> keyAt(long otherSize, long otherModified, String listedKey) {
             if (!(folder.get("idempotentKey") instanceof Expression key)
-                    || (otherSize == sizeOf(unrouted) && otherModified == timeOf(unrouted))) {
+                    || (otherSize == number(Exchange.FILE_LENGTH)
+                            && otherModified == number(Exchange.FILE_LAST_MODIFIED))) {
                 return Optional.empty();
             }
             Exchange changed = unrouted.copy();
@@ -124,14 +129,6 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
                 path.ifPresent(Lease::releaseAsync);
             }
         }
-    }
-
-    private static long sizeOf(Exchange exchange) {
-        return exchange.getMessage().getHeader(Exchange.FILE_LENGTH, 0L, Long.class);
-    }
-
-    private static long timeOf(Exchange exchange) {
-        return exchange.getMessage().getHeader(Exchange.FILE_LAST_MODIFIED, 0L, Long.class);
     }
 
     /** The path is relative, because members may mount the folder in different places. */

@@ -21,7 +21,7 @@ record FinishedFileFilter(IdempotentRepository inProgress, ListedFolder folder, 
 
     /** Wraps the endpoint's repository unless that is done, and returns the folder that the wrapper uses. */
     static ListedFolder installIn(ListedFolder folder, Supplier<RepositoryKeys> keys) {
-        GenericFileEndpoint<?> endpoint = folder.endpoint();
+        GenericFileEndpoint<?> endpoint = folder.endpoint;
         if (endpoint.getInProgressRepository() instanceof FinishedFileFilter present) {
             return present.folder;
         }

@@ -78,7 +78,7 @@ final class KeyWait {
     private Optional<String> findWanted(List<String> kept) {
         Marks marks = redlock.marks(WANTED, COUNTER_RETENTION);
         try {
-            raise(marks);
+            marks.write(counterOf(key), marks.read(counterOf(key)).orElse(0) + 1);
             List<String> later =
                     kept.stream().filter(own -> own.compareTo(key) > 0).toList();
             Map<String, OptionalLong> counts =
@@ -98,10 +98,6 @@ final class KeyWait {
     private boolean hasRisen(String own, long count) {
         Long before = counters.put(own, count);
         return before != null && count > before;
-    }
-
-    private void raise(Marks marks) {
-        marks.write(counterOf(key), marks.read(counterOf(key)).orElse(0) + 1);
     }
 
     private String counterOf(String wanted) {

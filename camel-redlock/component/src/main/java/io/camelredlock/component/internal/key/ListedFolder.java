@@ -24,15 +24,11 @@ final class ListedFolder implements FinishedKeys.Folder {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListedFolder.class);
 
-    private final GenericFileEndpoint<?> endpoint;
+    final GenericFileEndpoint<?> endpoint;
     private volatile boolean startsRoute;
 
     ListedFolder(FolderOptions folder) {
         this.endpoint = (GenericFileEndpoint<?>) folder.endpoint();
-    }
-
-    GenericFileEndpoint<?> endpoint() {
-        return endpoint;
     }
 
     void startsRoute() {

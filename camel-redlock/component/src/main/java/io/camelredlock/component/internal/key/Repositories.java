@@ -77,7 +77,7 @@ public final class Repositories extends LifecycleStrategySupport {
 
     /** An endpoint may have got the bean before the bean got its context. */
     public void add(Repository repository) {
-        all.put(repository.bean(), new WeakReference<>(repository));
+        all.put(repository.bean, new WeakReference<>(repository));
         context.getEndpoints().stream()
                 .filter(endpoint -> usedBy(endpoint).contains(repository))
                 .forEach(endpoint -> serve(endpoint, false));
@@ -138,8 +138,8 @@ public final class Repositories extends LifecycleStrategySupport {
         outlines.find(route).ifPresent(outline -> {
             Set<Repository> concerned = usedBy(route);
             concerned.addAll(usedBy(RepositoryRules.stepsBeforeUnseenCommit(outline)));
-            concerned.forEach(
-                    ours -> outline.warn(RULES_LOG, RepositoryRules.check(ours.bean(), ours.maxHold(), outline)));
+            concerned.forEach(ours ->
+                    outline.warn(RULES_LOG, RepositoryRules.check(ours.bean, ours.maxHold.getAsLong(), outline)));
         });
         if (!usedBy(route.getEndpoint()).isEmpty()) {
             serve(route.getEndpoint(), true);
@@ -190,11 +190,11 @@ public final class Repositories extends LifecycleStrategySupport {
         serving.remove(repository);
         String name = started.remove(repository);
         repository.unregisterMBean();
-        repository.bean().stop();
+        repository.bean.stop();
         try {
-            context.removeService(repository.bean());
+            context.removeService(repository.bean);
         } catch (Exception failure) {
-            LOG.warn("Camel keeps {} although its routes are gone", repository.bean(), failure);
+            LOG.warn("Camel keeps {} although its routes are gone", repository.bean, failure);
         }
         started.entrySet().stream()
                 .filter(other -> other.getValue().equals(name))

@@ -21,10 +21,10 @@ public final class Repository {
 
     private static final Logger LOG = LoggerFactory.getLogger(Repository.class);
 
-    private final IdempotentRepository bean;
+    final IdempotentRepository bean;
     private final EngineMonitor monitor;
     private final Supplier<RepositoryKeys> newKeys;
-    private final LongSupplier maxHold;
+    final LongSupplier maxHold;
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable RepositoryKeys keys;
 
@@ -37,14 +37,6 @@ public final class Repository {
         this.monitor = monitor;
         this.newKeys = newKeys;
         this.maxHold = maxHold;
-    }
-
-    IdempotentRepository bean() {
-        return bean;
-    }
-
-    long maxHold() {
-        return maxHold.getAsLong();
     }
 
     /** Camel may use a repository before it starts it. */
@@ -90,7 +82,7 @@ public final class Repository {
         if (canSkipFinished(options)) {
             folder = FinishedFileFilter.installIn(folder, this::keys);
         } else if (options.is("idempotentRepository", bean) && options.isIdempotent()) {
-            ListedKeys.keepFor(folder.endpoint());
+            ListedKeys.keepFor(folder.endpoint);
             listed = folder.keepsFiles() ? folder : listed;
         }
         if (startsRoute) {

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Maps Camel's calls of an idempotent repository to {@link Once}. Camel also confirms and removes keys that the caller
  * has not taken, so only the owner of a key may end it. Thread-safe.
  */
-public final class RepositoryKeys {
+public final class RepositoryKeys implements FinishedKeys.Store {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepositoryKeys.class);
 
@@ -64,8 +64,7 @@ public final class RepositoryKeys {
         this.settings = settings;
         this.engine = engine;
         this.locks = locks;
-        this.finished = new FinishedKeys(
-                new StoredMarks(), () -> locks.redlock().ticker().nanos(), settings.retention());
+        this.finished = new FinishedKeys(this, () -> locks.redlock().ticker().nanos(), settings.retention());
     }
 
     public String name() {
@@ -160,17 +159,14 @@ public final class RepositoryKeys {
         }
     }
 
-    private final class StoredMarks implements FinishedKeys.Store {
+    @Override
+    public boolean isDone(String key) {
+        return once().isDone(key);
+    }
 
-        @Override
-        public boolean isDone(String key) {
-            return once().isDone(key);
-        }
-
-        @Override
-        public Map<String, OptionalLong> readAll(List<String> keys) {
-            return settings.marksOn(locks.redlock()).readAll(keys);
-        }
+    @Override
+    public Map<String, OptionalLong> readAll(List<String> keys) {
+        return settings.marksOn(locks.redlock()).readAll(keys);
     }
 
     /** Never throws: after an exception, Camel would not remove the other keys of the same listing. */
@@ -214,7 +210,7 @@ public final class RepositoryKeys {
 
     private void keep(TakenKey own, @Nullable Exchange owner) {
         defaultText.check(own.key());
-        Lease lease = own.lease();
+        Lease lease = own.claim().lease();
         Ticker ticker = locks.redlock().ticker();
         enter(own, owner);
         lease.addListener((same, loss) -> lost(own, ticker.nanos()));

@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.key;
 
 import io.camelredlock.component.internal.steps.BlockStep;
 import io.camelredlock.component.internal.work.Completion;
-import io.camelredlock.core.Lease;
 import io.camelredlock.core.recipes.Once;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.Exchange;
@@ -35,10 +34,6 @@ class TakenKey extends Completion {
 
     final Once.Claim claim() {
         return claim;
-    }
-
-    final Lease lease() {
-        return claim.lease();
     }
 
     final boolean isHeld() {

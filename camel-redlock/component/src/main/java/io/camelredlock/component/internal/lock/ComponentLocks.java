@@ -31,7 +31,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
@@ -102,12 +101,6 @@ public final class ComponentLocks {
         return engine.get();
     }
 
-    /** Delivers the result on the executor. Cancelling the future stops the wait. */
-    public CompletableFuture<Optional<Lease>> acquire(
-            LeaseRequest request, Executor threads, Consumer<String> refusedBy) {
-        return untilStop(redlock().acquireAsync(request, threads, refusedBy));
-    }
-
     CompletableFuture<Optional<Lease>> acquirePermit(LeaseRequest request, int count, Executor threads) {
         Redlock redlock = redlock();
         EnginePermits shared = permits.compute(
@@ -118,11 +111,12 @@ public final class ComponentLocks {
         return untilStop(shared.permits().acquireAsync(request, threads));
     }
 
+    /** Cancels the wait when the component stops. */
     @SuppressWarnings({
         "CollectionUndefinedEquality", // futures compare by identity
         "FutureReturnValueIgnored" // the caller handles the failure
     })
-    private CompletableFuture<Optional<Lease>> untilStop(CompletableFuture<Optional<Lease>> acquiring) {
+    CompletableFuture<Optional<Lease>> untilStop(CompletableFuture<Optional<Lease>> acquiring) {
         waiting.add(acquiring);
         acquiring.whenComplete((lease, failure) -> waiting.remove(acquiring));
         return acquiring;

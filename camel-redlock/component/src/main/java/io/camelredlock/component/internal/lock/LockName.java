@@ -2,12 +2,15 @@
 package io.camelredlock.component.internal.lock;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Expression;
 import org.apache.camel.support.LanguageSupport;
+import org.apache.camel.support.NormalizedUri;
 
 /**
  * The option {@code lockName}. It gives the names that {@code toD} gives for the same expression, so that routes of both
@@ -18,6 +21,12 @@ public final class LockName {
     /** Camel accepts the name of an option in any case, and with a dash. */
     private static final Pattern OPTION =
             Pattern.compile("[?&]((?i:lock-?name))=(?:RAW\\((.*?)\\)|RAW\\{(.*?)}|([^&]*))(?=&|$)");
+
+    private static final String CONTEXT = "org.apache.camel.impl.engine.AbstractCamelContext";
+
+    /** Camel 4.22 passes the URI of a dynamic step raw too, while 4.18 has only its normalized form. */
+    private static final boolean ALWAYS_RAW = Stream.of(NormalizedUri.class.getMethods())
+            .anyMatch(method -> method.getName().equals("getRawUri"));
 
     /** The option as a URI spells it. */
     public record Written(String key, String text) {}
@@ -49,10 +58,30 @@ public final class LockName {
             return Optional.empty();
         }
         String text = option.group(option.group(2) != null ? 2 : option.group(3) != null ? 3 : 4);
-        if (RawUris.isComputed(rawUri) || (text.contains("%7B") && !LanguageSupport.hasSimpleFunction(text))) {
+        if (isComputed(rawUri) || (text.contains("%7B") && !LanguageSupport.hasSimpleFunction(text))) {
             throw evaluatedTwice();
         }
         return Optional.of(new Written(option.group(1), text));
+    }
+
+    /** The text of a raw URI does not show where it comes from, so ask while Camel creates the endpoint. */
+    public static boolean isNormalized(String uri) {
+        return !ALWAYS_RAW && hasSlashes(uri) && isComputed(uri);
+    }
+
+    /** A plain step asks the context for its endpoint, and a dynamic step asks the context's extension. */
+    private static boolean isComputed(String uri) {
+        Predicate<StackWalker.StackFrame> looksUp =
+                frame -> frame.getMethodName().equals("doGetEndpoint");
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.dropWhile(looksUp.negate()).dropWhile(looksUp).findFirst())
+                .map(caller -> !caller.getClassName().equals(CONTEXT))
+                .orElse(hasSlashes(uri));
+    }
+
+    private static boolean hasSlashes(String uri) {
+        return uri.startsWith("://", uri.indexOf(':'));
     }
 
     /** Takes the options of a {@code toD}, from the question mark on. */

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.RedlockScope;
+import io.camelredlock.component.internal.outage.Acquisition;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.steps.StepErrors;
@@ -11,16 +13,23 @@ import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.LockEnd;
+import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Release;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the operations of a step. Blocks only beside kept locks; only the returned result changes the exchange. */
 public record LockOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
@@ -49,24 +58,21 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
      * Ask before the step: an exchange that has passed another lock step may have left the consumer's thread.
      */
     boolean pausesConsumer(Exchange exchange) {
-        return settings.getPermits() > 1
-                && !StepErrors.hasMetLock(exchange)
-                && ConsumerTable.has(exchange, Trait.PULLS_BACKLOG);
+        return hasPermits() && !StepErrors.hasMetLock(exchange) && ConsumerTable.has(exchange, Trait.PULLS_BACKLOG);
     }
 
     /** Acquires the lock, or re-enters it if the exchange holds it. */
     StepResult.Pending acquire(LockCall call, Exchange exchange) {
         LeaseRequest request = call.request(locks.redlock(), settings);
         locks.redlock().check(request);
-        LockWait wait = new LockWait(locks, settings, resultThreads);
         return reenter(call, exchange)
-                .or(() -> wait.tryBesideKeptLocks(call, request, exchange).map(LockOperations::done))
-                .orElseGet(() -> wait.begin(call, request, exchange));
+                .or(() -> tryBesideKeptLocks(call, request, exchange).map(LockOperations::done))
+                .orElseGet(() -> await(call, request, exchange));
     }
 
     /** Re-enters a lock that a transaction of this thread keeps. If that is not possible, it releases the lock. */
     private Optional<StepResult.Pending> borrow(LockCall call, Exchange exchange) {
-        boolean isPlainLock = settings.getPermits() <= 1
+        boolean isPlainLock = !hasPermits()
                 && settings.getScope() == RedlockScope.exchange
                 && call.operation() != RedlockOperation.oncePerTick;
         LeaseRequest request = call.request(locks.redlock(), settings);
@@ -104,6 +110,82 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
             StepErrors.watch(again);
             ResultHeaders.acquired(again, call.resources(), existing.get());
         }));
+    }
+
+    /** Asks Redis for a lock or a permit. Never blocks. */
+    private StepResult.Pending await(LockCall call, LeaseRequest request, Exchange exchange) {
+        AtomicReference<String> holder = new AtomicReference<>();
+        Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine =
+                sent -> ask(sent, resultThreads, holder::set);
+        Optional<CompletableFuture<Optional<Lease>>> patient = call.timeout() == null
+                        && !request.timeout().isZero()
+                ? locks.holdBack().acquire(exchange, new Acquisition(request, !hasPermits(), engine, resultThreads))
+                : Optional.empty();
+        CompletableFuture<Optional<Lease>> acquiring = patient.orElseGet(() -> engine.apply(request));
+        // After another lock step, this may be one of the threads that deliver the locks.
+        boolean keepsThread =
+                patient.isPresent() && locks.holdBack().keepsThread(exchange) && !StepErrors.hasMetLock(exchange);
+        CompletionStage<StepResult> result = acquiring.handle((lease, failure) ->
+                acquired(call, failure == null ? lease : Optional.empty(), failure, Optional.ofNullable(holder.get())));
+        return new StepResult.Pending(result, () -> giveUp(acquiring), keepsThread);
+    }
+
+    /** Blocks for one attempt while a transaction keeps other locks, and releases those if the exchange has to wait. */
+    private Optional<StepResult> tryBesideKeptLocks(LockCall call, LeaseRequest request, Exchange exchange) {
+        if (request.timeout().isZero() || KeptLocks.of(exchange) == null) {
+            return Optional.empty();
+        }
+        LeaseRequest once = request.retryCount(0); // it still serves a takeover wait, which cannot deadlock
+        // The wait that follows reports a failure if it lasts.
+        Optional<Lease> granted = ask(once, Runnable::run, holder -> {})
+                .exceptionally(failure -> Optional.empty())
+                .join();
+        if (granted.isEmpty()) {
+            KeptLocks.releaseBeforeWait(exchange);
+        }
+        return granted.map(lease -> acquired(call, granted, null, Optional.empty()));
+    }
+
+    private CompletableFuture<Optional<Lease>> ask(LeaseRequest request, Executor threads, Consumer<String> refusedBy) {
+        return hasPermits()
+                ? locks.acquirePermit(request, settings.getPermits(), threads)
+                : locks.untilStop(locks.redlock().acquireAsync(request, threads, refusedBy));
+    }
+
+    private boolean hasPermits() {
+        return settings.getPermits() > 1;
+    }
+
+    private StepResult acquired(
+            LockCall call, Optional<Lease> lease, @Nullable Throwable failure, Optional<String> holder) {
+        return exchange -> {
+            if (lease.isPresent()) {
+                LockPurpose purpose = hasPermits()
+                        ? new LockPurpose(LockPurpose.Kind.PERMIT, call.resources())
+                        : LockPurpose.lock(lease.get());
+                locks.hold(exchange, lease.get(), purpose, settings);
+                return;
+            }
+            ResultHeaders.notAcquired(exchange, call.resources());
+            if (failure != null) {
+                throw failure instanceof CancellationException
+                        ? new RejectedExecutionException("stopped while waiting for lock " + call.resources())
+                        : AsyncStep.cause(failure);
+            }
+            if (settings.isFailIfNotAcquired()) {
+                throw hasPermits()
+                        ? new LockNotAcquiredException(call.resources().get(0), settings.getPermits())
+                        : new LockNotAcquiredException(
+                                call.resources(), locks.holderOf(call.resources(), exchange), holder);
+            }
+        };
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed acquisition has nothing to release
+    private static void giveUp(CompletableFuture<Optional<Lease>> acquiring) {
+        if (!acquiring.cancel(true)) {
+            acquiring.thenAccept(lease -> lease.ifPresent(Lease::releaseAsync)); // too late to cancel
+        }
     }
 
     private StepResult.Pending extend(LockCall call, Exchange exchange) throws LockNotHeldException {

@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.options.EngineOptions;
 import io.camelredlock.component.internal.routes.CamelVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public final class EngineMonitor {
 
     private record Running(CamelEngine engine, Meters meters, QuorumWatch quorum, String label) {}
 
+    private static final Duration QUORUM_PERIOD = Duration.ofMillis(250);
     private static final Logger LOG = LoggerFactory.getLogger(EngineMonitor.class);
 
     private final CamelContextAware owner;
@@ -48,9 +50,9 @@ public final class EngineMonitor {
         CamelEngine engine = new CamelEngine(owner, options, meters);
         meters.watch(engine.redlock());
         meters.watch(engine.counters());
-        QuorumWatch quorum = new QuorumWatch(engine, onQuorum);
+        QuorumWatch quorum = new QuorumWatch(engine);
         running = new Running(engine, meters, quorum, label);
-        engine.repeat(QuorumWatch.PERIOD, "check the quorum", quorum::check);
+        engine.repeat(QUORUM_PERIOD, "check the quorum", () -> quorum.check(onQuorum));
         return engine;
     }
 
@@ -132,6 +134,39 @@ public final class EngineMonitor {
             open.engine().close();
             open.meters().close();
             running = null;
+        }
+    }
+
+    /** Checks periodically whether enough nodes can vote, because an idle member sends no commands that would show it. */
+    private static final class QuorumWatch {
+
+        private final CamelEngine engine;
+        private final long checksPerTtl;
+        private volatile long failedChecks;
+        private boolean everPresent;
+        private boolean reportedMissing;
+
+        QuorumWatch(CamelEngine engine) {
+            this.engine = engine;
+            this.checksPerTtl = Math.max(1, engine.redlock().options().ttl().dividedBy(QUORUM_PERIOD));
+        }
+
+        /** Whether the quorum has been missing for one ttl. Until then, leases may still be valid. */
+        boolean isMissing() {
+            return failedChecks >= checksPerTtl;
+        }
+
+        /** Calls the listener when the quorum is lost or regained, with the state of each node. */
+        synchronized void check(BiConsumer<Kind, String> listener) {
+            boolean present = engine.redlock().hasQuorum();
+            failedChecks = present ? 0 : failedChecks + 1;
+            boolean changed = present ? reportedMissing : !reportedMissing && (everPresent || isMissing());
+            everPresent |= present;
+            if (changed) {
+                reportedMissing = !present;
+                Kind kind = present ? Kind.QUORUM_REGAINED : Kind.QUORUM_LOST;
+                listener.accept(kind, engine.redlock().nodeConditions().toString());
+            }
         }
     }
 }

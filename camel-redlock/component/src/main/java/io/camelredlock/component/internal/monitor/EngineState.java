@@ -24,31 +24,26 @@ public record EngineState(
         long takeoverPending,
         Optional<Failover> failover) {
 
-    /** {@code obstacle} names the option or the members that would end a leader's term; empty if nothing would. {@code ofLocks} is present with {@code takeover=rollCall}. */
-    public record Failover(Optional<String> obstacle, Optional<RollCall> ofLocks) {
+    /** {@code obstacle} names the option or the members that would end a leader's term; empty if nothing would. {@code lockObstacle} says why a roll call would not end the takeover wait of locks. */
+    public record Failover(Optional<String> obstacle, boolean hasRollCall, Optional<String> lockObstacle) {
 
         Map<String, Object> asMap() {
             Map<String, Object> map = new LinkedHashMap<>();
             map.put("leaderSurvives", obstacle.isEmpty());
             obstacle.ifPresent(why -> map.put("obstacle", why));
-            ofLocks.ifPresent(locks -> map.put("locksSurvive", locks.obstacle().isEmpty()));
-            ofLocks.flatMap(RollCall::obstacle).ifPresent(why -> map.put("lockObstacle", why));
+            if (hasRollCall) {
+                map.put("locksSurvive", lockObstacle.isEmpty());
+            }
+            lockObstacle.ifPresent(why -> map.put("lockObstacle", why));
             return map;
         }
 
         String describe() {
             return obstacle.map(why -> "a leader would lose its term: " + SafeText.line(why))
                             .orElse("a leader would keep its term")
-                    + ofLocks.map(RollCall::describe).orElse("");
-        }
-    }
-
-    /** {@code obstacle} says why locks would have the whole takeover wait; empty if a roll call would end it. */
-    public record RollCall(Optional<String> obstacle) {
-
-        String describe() {
-            return obstacle.map(why -> "; locks would have the whole takeover wait: " + SafeText.line(why))
-                    .orElse("; locks would go on within seconds");
+                    + lockObstacle
+                            .map(why -> "; locks would have the whole takeover wait: " + SafeText.line(why))
+                            .orElse(hasRollCall ? "; locks would go on within seconds" : "");
         }
     }
 
@@ -58,16 +53,17 @@ public record EngineState(
             nodes.put(node.name(), node.condition() + (node.remark().isEmpty() ? "" : ", but " + node.remark()));
         }
         boolean isConcerned = nodes.size() == 1 && redlock.options().takeover().mayWait();
-        Optional<RollCall> ofLocks = redlock.options().takeover().hasRollCall()
-                ? Optional.of(new RollCall(redlock.rollCallObstacle()))
-                : Optional.empty();
+        boolean rollCall = redlock.options().takeover().hasRollCall();
+        Optional<String> ofLocks = rollCall ? redlock.rollCallObstacle() : Optional.empty();
         return new EngineState(
                 redlock.options().memberId(),
                 redlock.hasQuorum(),
                 nodes,
                 redlock.takeoverDelay(),
                 takeoverPending,
-                isConcerned ? Optional.of(new Failover(redlock.failoverObstacle(), ofLocks)) : Optional.empty());
+                isConcerned
+                        ? Optional.of(new Failover(redlock.failoverObstacle(), rollCall, ofLocks))
+                        : Optional.empty());
     }
 
     /** The state of an engine that is not open. */

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.core.RedlockException;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +16,11 @@ import org.apache.camel.api.management.ManagedResource;
 public final class ManagedLocks {
 
     private final CamelContext context;
-    private final LockActions actions;
-    private final Jobs jobs;
+    private final EngineActions actions;
 
     ManagedLocks(CamelContext context, CamelEngine engine) {
-        this.jobs = engine.jobs();
         this.context = context;
-        this.actions = new LockActions(engine.redlock(), ActionLog.JMX);
+        this.actions = new EngineActions(engine.redlock(), engine.jobs(), ActionLog.JMX);
     }
 
     @ManagedAttribute(description = "The 100 oldest locks of this member, with grant, age, token, route and waiters")
@@ -48,12 +45,12 @@ public final class ManagedLocks {
 
     @ManagedAttribute(description = "The scheduled jobs, with latest finished tick, outcome, runner and next due time")
     public List<Map<String, Object>> getJobs() {
-        return JobActions.asMaps(jobs);
+        return EngineActions.jobsOf(actions.jobs());
     }
 
     @ManagedOperation(description = "Runs the latest tick of the job of this name again, on one member")
     public String runAgain(String name) {
-        return withJdkFailure(() -> new JobActions(jobs, ActionLog.JMX).runAgain(name));
+        return withJdkFailure(() -> actions.runAgain(name));
     }
 
     @SuppressWarnings("UnusedException") // a remote client could not load the class of the cause

@@ -44,16 +44,14 @@ final class ManagedObjects {
     }
 
     synchronized void unregisterAll() {
-        names.forEach(ManagedObjects::unregister);
+        names.forEach((name, agent) -> {
+            try {
+                agent.unregister(name);
+            } catch (JMException gone) {
+                LOG.debug("The MBean {} was already unregistered", name, gone);
+            }
+        });
         names.clear();
-    }
-
-    private static void unregister(ObjectName name, ManagementAgent agent) {
-        try {
-            agent.unregister(name);
-        } catch (JMException gone) {
-            LOG.debug("The MBean {} was already unregistered", name, gone);
-        }
     }
 
     /** Uses the domain and context key of Camel's own MBeans. */

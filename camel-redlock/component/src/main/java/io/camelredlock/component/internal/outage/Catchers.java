@@ -9,13 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.camel.CamelContext;
 import org.apache.camel.model.CatchDefinition;
 import org.apache.camel.model.OnExceptionDefinition;
-import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
 
 /** Finds the error handlers of a route that would hide the failures of an outage from its consumer. */
-record Catchers(CamelContext context, List<Step> steps) {
+record Catchers(List<Step> steps) {
 
     private static final String OURS = "(RedlockException.class, LeadershipLostException.class)";
     private static final String PASS_ON = ". Add onException" + OURS + ".handled(false) with a step, such as a log";
@@ -66,11 +64,8 @@ record Catchers(CamelContext context, List<Step> steps) {
     }
 
     /** The clause with the nearest type gets the failure. Without steps, it leaves it to the dead letter channel. */
-    private Optional<Catcher> ofRoute(Step route, Class<?> failure) {
-        Object handler = route.bean != null
-                ? route.bean
-                : context.getCamelContextExtension().getErrorHandlerFactory();
-        Optional<Catcher> deadLetters = handler instanceof DeadLetterChannelDefinition
+    private static Optional<Catcher> ofRoute(Step route, Class<?> failure) {
+        Optional<Catcher> deadLetters = route.children.stream().anyMatch(Step::isDeadLetterChannel)
                 ? Optional.of(new Catcher(false, "its dead letter channel takes the item" + PASS_ON))
                 : Optional.empty();
         for (String type : typesOf(failure).toList()) {

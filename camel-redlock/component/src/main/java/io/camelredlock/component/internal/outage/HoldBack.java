@@ -35,8 +35,8 @@ public final class HoldBack {
             return Optional.empty();
         }
         CamelEngine current = engine.get();
-        source.origins().use(current.redlock().ticker());
-        Origins.Trace trace = source.origins().follow(exchange, true);
+        source.origins.use(current.redlock().ticker());
+        Origins.Trace trace = source.origins.follow(exchange, true);
         Limit limit = source.limitFor(trace, current.redlock().ticker());
         return Optional.of(
                 roomOf(current).enter(acquisition, limit, trace.origin().countWait(), source.watchStop()));
@@ -64,8 +64,7 @@ public final class HoldBack {
         int delayed = known == null ? 0 : known.sizeInOutage();
         SourceRoute source =
                 delayed == 0 ? null : SourceRoutes.of(exchange.getContext()).find(exchange);
-        return source != null
-                && (delayed >= WaitingRoom.CROWD || source.outlook().keepsThread());
+        return source != null && (delayed >= WaitingRoom.CROWD || source.outlook.keepsThread());
     }
 
     Redlock redlock() {

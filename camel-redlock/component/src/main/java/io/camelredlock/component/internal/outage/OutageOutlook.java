@@ -27,7 +27,7 @@ import org.apache.camel.model.AggregationStrategyAwareDefinition;
  * @param warnings how the route can lose an item, each with its workaround
  * @param returnsAtStop whether an item goes back to its source if a stop ends its wait for a lock
  * @param returnsToNextLeader whether it does if its exchange fails with the end of a leadership, unless
- *     {@link Terms#skipsAfterTerm} objects at that moment
+ *     {@link SourceRoute#skipsAfterTerm} objects at that moment
  * @param ofConsumer the limit that the consumer's own transaction sets
  * @param ofDelivery ends a wait before the source delivers the item again, unless the route would then lose it
  * @param holdsTransaction whether an exchange that is held back keeps a transaction open
@@ -49,7 +49,7 @@ record OutageOutlook(
         List<Step> underLease = outline.underLease();
         List<Step> steps = isLed || !underLease.isEmpty() ? outline.root().reach() : List.of();
         List<Step> locks = steps.stream().filter(Step::isLock).toList(); // a dead letter has failed already
-        Catchers catchers = new Catchers(route.getCamelContext(), steps);
+        Catchers catchers = new Catchers(steps);
         List<Catchers.Catcher> ofLease = catchers.of(LeaseLostException.class, underLease);
         List<Catchers.Catcher> ofTerm = isLed ? catchers.of(LeadershipLostException.class, steps) : List.of();
         boolean reachesConsumer = !locks.isEmpty()

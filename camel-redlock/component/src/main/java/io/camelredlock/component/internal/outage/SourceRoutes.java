@@ -63,7 +63,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
     public void onRoutesAdd(Collection<Route> routes) {
         for (Route route : routes) {
             SourceRoute known = byId.get(route.getRouteId());
-            if (known == null || !known.isOf(route)) {
+            if (known == null || !known.route.equals(route)) {
                 byId.remove(route.getRouteId());
                 outlines.find(route).ifPresent(this::examine);
             }
@@ -102,13 +102,13 @@ public final class SourceRoutes extends LifecycleStrategySupport {
 
     /** Gives a route that has a time-out its clock, and warns of what holding back would cost it. */
     private void prepare(RouteOutline outline, SourceRoute examined, String component) {
-        OutageOutlook outlook = examined.outlook();
+        OutageOutlook outlook = examined.outlook;
         if (outlook.limit().equals(Limit.HOUR) && !outlook.holdsTransaction()) {
             return;
         }
         HoldBack holdBack = byComponent.get(outline.route().getCamelContext().getComponent(component));
         if (holdBack != null && holdBack.isWanted()) {
-            examined.origins().use(holdBack.redlock().ticker());
+            examined.origins.use(holdBack.redlock().ticker());
             outline.warn(LOG, outlook.costsOfWaiting(holdBack.redlock().failoverWait()));
         }
     }

@@ -60,7 +60,7 @@ public final class TermCheck {
             // With the rollback mark, Camel would run only one step of a handler that leaves the failure in place.
             exchange.setRollbackOnly(false);
         }
-        Terms.Term term = isOfHandler ? null : termOf(exchange);
+        SourceRoute.Term term = isOfHandler ? null : termOf(exchange);
         if (term == null) {
             return callback;
         }
@@ -77,25 +77,25 @@ public final class TermCheck {
         };
     }
 
-    private Terms.@Nullable Term termOf(Exchange exchange) {
+    private SourceRoute.@Nullable Term termOf(Exchange exchange) {
         SourceRoute source = routes.find(exchange);
-        if (source == null || !source.outlook().needsOrigins()) {
+        if (source == null || !source.outlook.needsOrigins()) {
             return null;
         }
-        boolean isInOwnRoute = source.isOf(ExchangeHelper.getRoute(exchange));
+        boolean isInOwnRoute = source.route.equals(ExchangeHelper.getRoute(exchange));
         boolean isOfConsumer = isInOwnRoute && isOutermost;
         Origin origin =
-                source.origins().follow(exchange, !isOfConsumer && !isCollected).origin();
-        if (!source.outlook().returnsToNextLeader()) {
+                source.origins.follow(exchange, !isOfConsumer && !isCollected).origin();
+        if (!source.outlook.returnsToNextLeader()) {
             return null;
         }
         if (isOfConsumer) {
-            source.terms().begin(exchange);
+            source.beginTerm(exchange);
         }
         // A handler may have called the other route.
         boolean mayHandle = !isInOwnRoute
                 && (exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != null
                         || Handlers.isInHandler(exchange));
-        return mayHandle ? null : source.terms().of(origin);
+        return mayHandle ? null : source.termOf(origin);
     }
 }

@@ -27,7 +27,10 @@ public record RouteOutline(Route route, Step root, boolean mayTakeLeases) {
         return underLease().stream().filter(Step::isLock).toList();
     }
 
-    /** Returns the steps from the first lock, permit or key on, also those of called routes. Dead letter routes count from their own first one. */
+    /**
+     * Returns the steps from the first lock, permit or key on, also those of called routes. Dead letter routes count
+     * from their own first one.
+     */
     public List<Step> underLease() {
         boolean hasKeyOfFile = Stream.of("idempotentRepository", "inProgressRepository")
                 .anyMatch(name -> Endpoints.option(route.getEndpoint(), name) instanceof Features.Keys);

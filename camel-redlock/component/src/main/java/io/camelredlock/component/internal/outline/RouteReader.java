@@ -69,15 +69,13 @@ final class RouteReader {
         // A transacted step replaces the handler of the running route, but the steps inside it keep the declared one.
         Object handler = Definitions.errorHandler(context, definition.getErrorHandlerFactory());
         List<Step> steps = new ArrayList<>(childrenOf(definition, byId));
-        Object inForce = handler != null
-                ? handler
-                : Definitions.errorHandler(
-                        context, context.getCamelContextExtension().getErrorHandlerFactory());
+        Object inForce =
+                handler != null ? handler : context.getCamelContextExtension().getErrorHandlerFactory();
         if (inForce instanceof DeadLetterChannelDefinition channel) {
             List<Step.Target> targets = List.of(new Step.Target(resolve(channel.getDeadLetterUri()), null));
             steps.add(new Step(new ToDefinition(), null, channel, targets, List.of(), List.of(), routesAt));
         }
-        return new Step(definition, null, handler, List.of(), List.of(), List.copyOf(steps), routesAt);
+        return new Step(definition, null, null, List.of(), List.of(), List.copyOf(steps), routesAt);
     }
 
     RouteFlags flagsOf(RouteDefinition definition, Step root) {

@@ -34,7 +34,7 @@ public final class Step {
     /** Null in an error handler, in a route that Camel has not created yet, and for a processor without an id. */
     public final @Nullable Processor processor;
 
-    /** The policy of a block, the repository of an idempotentConsumer, or the error handler of a route or of its dead letters. */
+    /** The policy of a block, the repository of an idempotentConsumer, or the error handler of a dead letter channel. */
     public final @Nullable Object bean;
 
     public final List<Target> targets;
@@ -74,7 +74,7 @@ public final class Step {
     }
 
     /** A dead letter channel is the last step of its route: a {@code to} beside the main path. */
-    boolean isDeadLetterChannel() {
+    public boolean isDeadLetterChannel() {
         return is("to") && bean instanceof DeadLetterChannelDefinition;
     }
 

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.routes;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.camel.Consumer;
 import org.apache.camel.Route;
 import org.apache.camel.StatefulService;
@@ -26,20 +27,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsumerRetry {
 
-    /** The leadership under which the consumer should run. */
-    public interface Term {
-
-        CamelClusterView view();
-
-        /** Whether the term lasts, and no drain has begun. */
-        boolean takesWork();
-
-        /** Whether the term lasts, which it also does while it drains. */
-        boolean holdsLease();
-
-        /** Tells camel-master again that this member leads. */
-        void remindMaster();
-    }
+    /**
+     * The leadership under which the consumer should run.
+     *
+     * @param takesWork whether the term lasts, and no drain has begun
+     * @param holdsLease whether the term lasts, which it also does while it drains
+     * @param remindMaster tells camel-master again that this member leads
+     */
+    public record Term(
+            CamelClusterView view, BooleanSupplier takesWork, BooleanSupplier holdsLease, Runnable remindMaster) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerRetry.class);
 
@@ -69,13 +65,13 @@ public final class ConsumerRetry {
             warnIfNotAttached(master);
         }
         boolean isDown = delegate == null || (delegate instanceof StatefulService consumer && consumer.isStopped());
-        if (master == null || !isDown || master.isRetrying() || !isWanted(master)) {
+        if (master == null || !isDown || master.retrying || !isWanted(master)) {
             quietSinceNanos = nowNanos;
         } else if (TimeUnit.NANOSECONDS.toMillis(nowNanos - quietSinceNanos) >= pauseMillis()) {
             quietSinceNanos = nowNanos;
             attempts++;
             long nextPause = pauseMillis();
-            master.setRetrying(true); // before the attempt checks the term, so that it or a new drain sees the other
+            master.retrying = true; // before the attempt checks the term, so that it or a new drain sees the other
             threads.execute(() -> attempt(master, delegate, nextPause));
         }
     }
@@ -105,7 +101,7 @@ public final class ConsumerRetry {
     }
 
     private boolean isWanted(MasterRoute master) {
-        return term.takesWork() && master.runsUnder(term.view()) && !RouteStop.isDue(route);
+        return term.takesWork.getAsBoolean() && master.runsUnder(term.view()) && !RouteStop.isDue(route);
     }
 
     private void attempt(MasterRoute master, @Nullable Object delegate, long nextPause) {
@@ -113,7 +109,7 @@ public final class ConsumerRetry {
             if (delegate instanceof Consumer consumer) {
                 start(master, consumer);
             } else if (isWanted(master)) {
-                term.remindMaster(); // camel-master logs the result
+                term.remindMaster.run(); // camel-master logs the result
             }
         } catch (RuntimeException failed) {
             LOG.warn(
@@ -124,7 +120,7 @@ public final class ConsumerRetry {
                     URISupport.sanitizeUri(failed.toString()));
             LOG.debug("The failed start of route {}", route.getRouteId(), failed);
         } finally {
-            master.setRetrying(false);
+            master.retrying = false;
         }
     }
 
@@ -135,7 +131,9 @@ public final class ConsumerRetry {
         }
         if (isWanted(master) && consumer.equals(MasterRoute.delegateOf(route))) {
             consumer.start();
-            if (term.holdsLease() && master.runsUnder(term.view()) && consumer.equals(MasterRoute.delegateOf(route))) {
+            if (term.holdsLease.getAsBoolean()
+                    && master.runsUnder(term.view())
+                    && consumer.equals(MasterRoute.delegateOf(route))) {
                 LOG.info("The consumer of route {} has started after all", route.getRouteId());
             } else {
                 consumer.stop();

@@ -11,11 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The value is an exchange property, because Camel copies those in every case. A second reference stands among the
  * safe-copy properties, which {@code removeProperties} leaves alone. Copies share the value, so it must be immutable or
- * thread-safe.
+ * thread-safe. The name must be unique, and begin with {@code CamelRedlock}.
  */
-public final class ExchangeState<T> {
-
-    private final String name;
+public record ExchangeState<T>(String name) {
 
     private record Value(@Nullable Object content) implements SafeCopyProperty {
 
@@ -23,11 +21,6 @@ public final class ExchangeState<T> {
         public SafeCopyProperty safeCopy() {
             return this;
         }
-    }
-
-    /** The name must be unique, and begin with {@code CamelRedlock}. */
-    public ExchangeState(String name) {
-        this.name = name;
     }
 
     @SuppressWarnings("unchecked") // Only set() makes a Value under this name.

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.routes;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.camel.Consumer;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
@@ -26,7 +25,9 @@ public final class MasterRoute implements Service, ShutdownAware {
     private final Consumer master;
     private final ShutdownRoute configured;
     private final RouteInput input;
-    private volatile boolean retrying;
+
+    /** Whether a {@link ConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
+    volatile boolean retrying;
 
     private MasterRoute(Route route) {
         this.route = route;
@@ -51,10 +52,7 @@ public final class MasterRoute implements Service, ShutdownAware {
     }
 
     public static Optional<MasterRoute> of(Route route) {
-        return Stream.of(route.getServices().toArray()) // a copy, because a restart of the route refills the list
-                .filter(MasterRoute.class::isInstance)
-                .map(MasterRoute.class::cast)
-                .findFirst();
+        return Optional.ofNullable(RouteStop.serviceOf(route, MasterRoute.class));
     }
 
     /** Returns the delegate, null while there is none, or {@link PrivateFields#UNKNOWN}. */
@@ -77,15 +75,6 @@ public final class MasterRoute implements Service, ShutdownAware {
 
     RouteInput input() {
         return input;
-    }
-
-    /** Whether a {@link ConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
-    boolean isRetrying() {
-        return retrying;
-    }
-
-    void setRetrying(boolean retrying) {
-        this.retrying = retrying;
     }
 
     /** Closes the input of the route, because the route or its context stops. */

@@ -22,15 +22,9 @@ import org.apache.camel.support.PluginHelper;
  * other jobs. It blocks in the context's await manager. This class wraps that manager, and ends the wait early for these
  * exchanges only. They continue like those of a timer. No Camel release up to 4.22 makes this unnecessary.
  */
-public final class QuartzThreads implements AsyncProcessorAwaitManager {
+public record QuartzThreads(AsyncProcessorAwaitManager manager) implements AsyncProcessorAwaitManager {
 
     private static final ExchangeState<WakeUp> WAKE_UP = new ExchangeState<>("CamelRedlockQuartzThread");
-
-    private final AsyncProcessorAwaitManager manager;
-
-    private QuartzThreads(AsyncProcessorAwaitManager manager) {
-        this.manager = manager;
-    }
 
     public static synchronized void addTo(CamelContext context) {
         AsyncProcessorAwaitManager present = PluginHelper.getAsyncProcessorAwaitManager(context);

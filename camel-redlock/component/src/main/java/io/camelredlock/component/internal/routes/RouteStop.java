@@ -29,7 +29,7 @@ public enum RouteStop {
 
     /** Call this before each start of the consumer. Camel also starts it again if it aborts a stop. */
     public static void watch(Route route) {
-        Listener known = listenerOf(route);
+        Listener known = serviceOf(route, Listener.class);
         if (known != null) {
             known.isStopAsked = false;
             known.untilResumed = RUNNING;
@@ -42,7 +42,7 @@ public enum RouteStop {
 
     /** A route that started before anybody watched it counts as stopping whenever its consumer does not run. */
     public static RouteStop of(Route route) {
-        Listener listener = listenerOf(route);
+        Listener listener = serviceOf(route, Listener.class);
         if (listener == null) {
             return consumes(route) ? RUNNING : STOPPING;
         }
@@ -73,10 +73,10 @@ public enum RouteStop {
         return !(route.getConsumer() instanceof StatefulService known) || known.isStarted() || known.isStarting();
     }
 
-    private static @Nullable Listener listenerOf(Route route) {
+    static <T> @Nullable T serviceOf(Route route, Class<T> type) {
         for (Object service : route.getServices().toArray()) { // a copy, because a restart refills the list
-            if (service instanceof Listener listener) {
-                return listener;
+            if (type.isInstance(service)) {
+                return type.cast(service);
             }
         }
         return null;

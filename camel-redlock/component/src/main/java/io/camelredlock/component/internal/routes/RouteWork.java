@@ -106,7 +106,7 @@ public final class RouteWork implements NamespaceWork {
     @Override
     public boolean isFinished() {
         advance();
-        return masters.stream().noneMatch(MasterRoute::isRetrying)
+        return masters.stream().noneMatch(master -> master.retrying)
                 && inputs.stream().allMatch(input -> !input.isOpen() && input.unfinished() == 0)
                 && spared.stream().allMatch(route -> WatchedRoute.inflight(route) == 0);
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
 import org.apache.camel.Route;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * WorkEnd                                                      settles the work that a send has handed on
  * LossCheck           fails an exchange that has lost a lock   ExchangeLocks takes back what a queue has refused
  * KeptLocks           notes the locks of the calling thread
- * SavedProperties     saves what LossCheck needs               restores what the step has removed
+ * keepingLocks        saves what LossCheck needs               restores what the step has removed
  * TermCheck           fails the item of a former leader        counts a failure after the term as a refusal
  * StepCalls           shows the exchange to calls of the step  hides it as soon as the step frees the thread
  * StepErrors                                                   turns an Error into a failure, which all above then see
@@ -51,6 +52,14 @@ final class GuardedStep extends StepWrapper {
     /** The steps of intercept() also run before those of a handler. */
     private static final Set<String> HANDLERS =
             Set.of("doCatch", "doFinally", "onFallback", "onCompletion", "intercept");
+
+    /** If a step removed these, {@link LossCheck} would take a dead letter route for ordinary work, and fail it. */
+    private static final List<ExchangePropertyKey> SAVED = List.of(
+            ExchangePropertyKey.TO_ENDPOINT,
+            ExchangePropertyKey.FAILURE_ENDPOINT,
+            ExchangePropertyKey.ON_COMPLETION,
+            ExchangePropertyKey.TRY_ROUTE_BLOCK,
+            ExchangePropertyKey.CORRELATION_ID);
 
     private final LossCheck loss;
     private final TermCheck term;
@@ -139,14 +148,28 @@ final class GuardedStep extends StepWrapper {
     private AsyncCallback keepingLocks(
             Exchange exchange, List<ExchangeLocks> locks, boolean isOrdinary, AsyncCallback callback) {
         List<ExchangeLocks> owned = isForFailures ? List.of() : ExchangeLocks.beforeStep(exchange);
-        SavedProperties saved = new SavedProperties(exchange, locks);
+        Object[] saved = new Object[SAVED.size()];
+        for (int i = 0; i < saved.length; i++) {
+            saved[i] = exchange.getProperty(SAVED.get(i));
+        }
         return done -> {
-            saved.restore(exchange);
+            if (ExchangeLocks.wereCleared(exchange)) {
+                restore(saved, exchange);
+            }
+            ExchangeLocks.restore(exchange, locks);
             owned.forEach(level -> level.afterStep(exchange));
             if (isOrdinary) {
                 Handlers.afterOrdinaryStep(exchange);
             }
             callback.done(done);
         };
+    }
+
+    private static void restore(Object[] saved, Exchange exchange) {
+        for (int i = 0; i < saved.length; i++) {
+            if (saved[i] != null && exchange.getProperty(SAVED.get(i)) == null) {
+                exchange.setProperty(SAVED.get(i), saved[i]);
+            }
+        }
     }
 }

@@ -2,11 +2,15 @@
 package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.outage.SourceRoutes;
+import io.camelredlock.component.internal.work.ExchangeLocks;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.camel.AsyncCallback;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
@@ -14,6 +18,7 @@ import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.processor.RollbackProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.InterceptStrategy;
+import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,5 +88,30 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
         boolean mayMarkRollback =
                 plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;
         return mayMarkRollback ? new TransactedStep.InnerStep(step) : step;
+    }
+
+    /**
+     * Cleans up after a circuitBreaker. Camel copies the ended locks of the inner exchange back, and leaves the failure
+     * endpoint set after a fallback. Both would mislead later steps. Thread-safe.
+     *
+     * <p>No Camel release up to 4.22 makes this unnecessary.
+     */
+    private static final class CircuitBreakerSteps extends DelegateAsyncProcessor {
+
+        CircuitBreakerSteps(Processor steps) {
+            super(steps);
+        }
+
+        @Override
+        public boolean process(Exchange exchange, AsyncCallback callback) {
+            Object handled = exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT);
+            return super.process(exchange, done -> {
+                if (exchange.getException() == null && StepErrors.isWatched(exchange)) {
+                    exchange.setProperty(ExchangePropertyKey.FAILURE_ENDPOINT, handled);
+                }
+                ExchangeLocks.forgetEnded(exchange);
+                callback.done(done);
+            });
+        }
     }
 }

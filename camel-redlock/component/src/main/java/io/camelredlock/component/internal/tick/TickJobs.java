@@ -46,7 +46,7 @@ public final class TickJobs {
     private final Map<String, Watched> watched = new HashMap<>();
     private final Map<String, Job> unwatched = new LinkedHashMap<>();
     private final Map<Object, TickStep> steps = new HashMap<>();
-    private final RunningTicks running = new RunningTicks();
+    final RunningTicks running = new RunningTicks();
     private @Nullable CamelEngine engineOfUpkeep;
     private boolean isUpkeepDue;
     private boolean haveStepsChanged;
@@ -59,13 +59,7 @@ public final class TickJobs {
             ScheduledJob recipe,
             @Nullable TickSource source,
             TickTime times,
-            SharedSlots slots) {
-
-        @Nullable
-        Route route() {
-            return source == null ? null : source.route();
-        }
-    }
+            SharedSlots slots) {}
 
     private record Watched(Job job, TickStep step, List<TickWay> ways, AtomicBoolean isStarted) {}
 
@@ -73,18 +67,14 @@ public final class TickJobs {
         this.locks = locks;
     }
 
-    RunningTicks running() {
-        return running;
-    }
-
     synchronized void add(TickStep step, CamelContext context) {
-        steps.put(step.settings(), step);
+        steps.put(step.settings, step);
         haveStepsChanged = true;
         upkeepSoon(locks.engine(), context);
     }
 
     synchronized void remove(TickStep step, CamelContext context) {
-        haveStepsChanged |= steps.remove(step.settings(), step);
+        haveStepsChanged |= steps.remove(step.settings, step);
         if (engineOfUpkeep != null) {
             upkeepSoon(engineOfUpkeep, context);
         }
@@ -214,9 +204,8 @@ public final class TickJobs {
                 : only.firings().withGapsIf(() -> only.mayFilter() || times.isNamedByRoute());
         unwatch(step.name());
         unwatched.remove(step.name());
-        Job job =
-                create(engine, step.name(), inSlots(fires, step.period()), only == null ? null : only.source(), times);
-        if (only != null && step.period() == null && only.source().skipsWhileBusy()) {
+        Job job = create(engine, step.name(), inSlots(fires, step.period), only == null ? null : only.source(), times);
+        if (only != null && step.period == null && only.source().skipsWhileBusy()) {
             job.recipe().addListener(event -> {
                 if (event == JobStatus.Event.RAN || event == JobStatus.Event.FAILED) {
                     fireSkipped(job, only);
@@ -247,7 +236,7 @@ public final class TickJobs {
             reschedule(known, present);
         } else if (isNew) {
             job.recipe()
-                    .catchUp(Duration.ofMillis(known.step().catchUp()))
+                    .catchUp(Duration.ofMillis(known.step().catchUp))
                     .watch(source == null ? null : tick -> fire(job, source, tick));
             job.engine().jobs().add(job.recipe(), Jobs.ROUTE);
             closeIfReplaced(known);
@@ -282,10 +271,10 @@ public final class TickJobs {
     }
 
     private static void warn(Watched known, long now) {
-        TickWay.warningsOf(known.ways(), known.step().name(), known.step().catchUp())
+        TickWay.warningsOf(known.ways(), known.step().name(), known.step().catchUp)
                 .forEach(LOG::warn);
         for (TickWay way : known.ways()) {
-            Long period = way.step().period();
+            Long period = way.step().period;
             TickSource source = way.source();
             if (period != null && source.interval() == 0) {
                 known.job().slots().foresee(source.route().getRouteId(), source.schedule(), period, now);

@@ -55,9 +55,9 @@ public final class TickStep implements EndpointStep {
     private static final Duration SUSPECT_WAIT = Duration.ofSeconds(2);
     private static final Duration SUSPECT_DEADLOCK = Duration.ofSeconds(10);
 
-    private final LockSettings settings;
-    private final @Nullable Long period;
-    private final long catchUp;
+    final LockSettings settings;
+    final @Nullable Long period;
+    final long catchUp;
     private final ComponentLocks locks;
     private final TickJobs jobs;
     private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
@@ -71,21 +71,8 @@ public final class TickStep implements EndpointStep {
         this.jobs = jobs;
     }
 
-    LockSettings settings() {
-        return settings;
-    }
-
     String name() {
         return name;
-    }
-
-    @Nullable
-    Long period() {
-        return period;
-    }
-
-    long catchUp() {
-        return catchUp;
     }
 
     @Override
@@ -120,7 +107,7 @@ public final class TickStep implements EndpointStep {
         TickJobs.Job job = jobs.job(resource, period, exchange.getContext());
         Route from =
                 exchange.getFromRouteId() == null ? null : exchange.getContext().getRoute(exchange.getFromRouteId());
-        boolean isScheduled = from != null && from.equals(job.route());
+        boolean isScheduled = job.source() != null && job.source().route().equals(from);
         TickSource source = (isScheduled ? Optional.ofNullable(job.source()) : TickSource.of(from))
                 .map(known -> known.at(exchange))
                 .orElse(null);
@@ -156,14 +143,14 @@ public final class TickStep implements EndpointStep {
             TickJobs.Job job, Instant tick, LockCall call, Exchange exchange, boolean isScheduled) {
         String resource = call.resources().get(0);
         WorkEnd.Dependent dependent = WorkEnd.Dependent.of(exchange);
-        if (jobs.running().hasRun(dependent, resource, tick)) {
+        if (jobs.running.hasRun(dependent, resource, tick)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         CamelEngine engine = job.engine();
         LeaseRequest request = call.request(engine.redlock(), settings);
         CompletableFuture<Optional<JobRun>> turn = job.recipe().begin(tick, request, isScheduled);
         if (dependent.transactionThread() != null || !dependent.open().isEmpty()) {
-            Runnable endOfKept = jobs.running().endOfKept(dependent, resource);
+            Runnable endOfKept = jobs.running.endOfKept(dependent, resource);
             engine.schedule(
                     Collections.min(List.of(SUSPECT_DEADLOCK, request.timeout().dividedBy(2))), () -> {
                         if (!turn.isDone()) {
@@ -207,9 +194,9 @@ public final class TickStep implements EndpointStep {
                     : complete(run, outcome, failure, cutShort);
             written.toCompletableFuture().join();
             running.remove(run);
-            jobs.running().remove(resource, run);
+            jobs.running.remove(resource, run);
         });
-        jobs.running().add(resource, run, work);
+        jobs.running.add(resource, run, work);
     }
 
     /** Asks the nodes for the holder after a timeout, because the status of the job names only a member that has begun a run. */

@@ -47,7 +47,7 @@ record TickWay(TickSource source, TickStep step, boolean mayFilter, boolean sets
     static List<String> warningsOf(List<TickWay> ways, String job, long catchUp) {
         List<String> warnings = new ArrayList<>();
         for (TickWay way : ways) {
-            if (way.step.period() == null && !way.setsTime && !way.source.isKnown() && way.source.quartz() == null) {
+            if (way.step.period == null && !way.setsTime && !way.source.isKnown() && way.source.quartz() == null) {
                 warnings.add("Route " + way.source.route().getRouteId()
                         + " uses oncePerTick, but its consumer has no schedule."
                         + " Each tick will fail unless the route sets the header scheduledFireTime. "
@@ -63,11 +63,11 @@ record TickWay(TickSource source, TickStep step, boolean mayFilter, boolean sets
     }
 
     Schedule firings() {
-        return setsTime && step.period() == null ? Schedule.UNKNOWN : source.schedule();
+        return setsTime && step.period == null ? Schedule.UNKNOWN : source.schedule();
     }
 
     /** What the job's schedule depends on. A step that only starts again leaves it equal. */
     List<?> inputs() {
-        return List.of(source.route(), mayFilter, setsTime, Optional.ofNullable(step.period()), step.catchUp());
+        return List.of(source.route(), mayFilter, setsTime, Optional.ofNullable(step.period), step.catchUp);
     }
 }

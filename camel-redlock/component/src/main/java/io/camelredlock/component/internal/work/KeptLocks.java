@@ -72,7 +72,7 @@ public final class KeptLocks {
         if (locks.add(kept)) {
             ShapeWarnings.transactionKeepsManyLocks(lock.site().route(), MANY);
         }
-        if (transaction.isReadOnly()) {
+        if (transaction.readOnly) {
             ShapeWarnings.readOnlyTransactionKeepsLock(lock.site().route(), lock.names());
         }
         lock.releaseAfter(kept.freed.thenCompose(free -> kept.returned));

@@ -29,8 +29,4 @@ public record LockPurpose(Kind kind, List<String> names) {
     public static LockPurpose lock(Lease lease) {
         return new LockPurpose(Kind.LOCK, lease.resources());
     }
-
-    public static LockPurpose permit(List<String> name) {
-        return new LockPurpose(Kind.PERMIT, name);
-    }
 }

@@ -43,7 +43,7 @@ final class SpringTransactions {
         Reporter reporter = CURRENT.get();
         if (reporter == null || reporter.transaction.hasEnded()) {
             reporter = new Reporter();
-            reporter.transaction.setReadOnly(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
+            reporter.transaction.readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
             TransactionSynchronizationManager.registerSynchronization(reporter);
             CURRENT.set(reporter);
         }

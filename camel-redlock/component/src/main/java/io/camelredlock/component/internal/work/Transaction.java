@@ -23,7 +23,7 @@ final class Transaction {
 
     private final CompletableFuture<?> locksEnded = new CompletableFuture<>();
     private volatile boolean ended;
-    private volatile boolean readOnly;
+    volatile boolean readOnly;
 
     @GuardedBy("this")
     private boolean closed;
@@ -47,14 +47,6 @@ final class Transaction {
     /** Call this as soon as the commit is certain. Keys and ticks still wait for {@link #end}. */
     void endLocks() {
         locksEnded.complete(null);
-    }
-
-    void setReadOnly(boolean value) {
-        readOnly = value;
-    }
-
-    boolean isReadOnly() {
-        return readOnly;
     }
 
     boolean hasEnded() {

@@ -56,7 +56,7 @@ final class WorkMachine {
     }
 
     private final boolean confined;
-    private final Leg first = new Leg(null, null);
+    final Leg first = new Leg(null, null);
     private final List<Leg> running = new ArrayList<>(List.of(first));
 
     private State state;
@@ -90,10 +90,6 @@ final class WorkMachine {
 
     State state() {
         return state;
-    }
-
-    Leg first() {
-        return first;
     }
 
     Leg last() {

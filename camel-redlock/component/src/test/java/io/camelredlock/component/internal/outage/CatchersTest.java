@@ -73,6 +73,6 @@ final class CatchersTest extends WithoutRedis {
         List<Step> steps = outline.root().reach();
         Exchange sent = context.createProducerTemplate().send("direct:in", exchange -> {});
 
-        assertThat(new Catchers(context, steps).of(IOException.class, steps)).hasSize(sent.isFailed() ? 0 : 1);
+        assertThat(new Catchers(steps).of(IOException.class, steps)).hasSize(sent.isFailed() ? 0 : 1);
     }
 }

@@ -43,7 +43,7 @@ class WorkMachineTest {
         assertThat(work.advance()).isEmpty();
 
         assertThat(work.beginAgain()).isTrue();
-        work.legEnded(work.first(), Verdict.DONE);
+        work.legEnded(work.first, Verdict.DONE);
 
         assertThat(work.advance()).contains(Verdict.DONE);
     }
@@ -90,12 +90,12 @@ class WorkMachineTest {
             random = new Random(seed * 0x9E3779B97F4A7C15L);
             confined = random.nextBoolean();
             work = new WorkMachine(confined);
-            open.add(work.first());
+            open.add(work.first);
             if (confined) {
                 open.add("block");
                 due.add(this::leaveBlock);
             } else {
-                due.add(() -> end(work.first()));
+                due.add(() -> end(work.first));
             }
             if (random.nextBoolean()) {
                 work.joinTransaction(thread);
@@ -128,7 +128,7 @@ class WorkMachineTest {
 
         private void leaveBlock() {
             work.leaveBlock(verdictOf("block"), random.nextBoolean(), false);
-            due.add(() -> end(work.first()));
+            due.add(() -> end(work.first));
         }
 
         private void end(Leg leg) {
@@ -146,7 +146,7 @@ class WorkMachineTest {
             open.remove("transaction");
             failed |= result == Result.ROLLED_BACK;
             if (confined && result != Result.PASSED) {
-                open.remove(work.first());
+                open.remove(work.first);
             }
             work.transactionEnded(result);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.internal.engine.Jobs;
 import io.camelredlock.core.Admin;
 import io.camelredlock.core.ForcedRelease;
 import io.camelredlock.core.HeldLock;
@@ -9,26 +10,30 @@ import io.camelredlock.core.LockList;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.recipes.JobStatus;
+import io.camelredlock.core.recipes.ScheduledJob;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An operator's requests about the locks of all members. Each one waits for Redis. A name is that of a lock, or that of
+ * An operator's requests about the locks and jobs of all members. They wait for Redis. A name is that of a lock, or that of
  * work which runs once, such as a tick or a file.
  */
-public record LockActions(Redlock redlock, ActionLog log) {
+public record EngineActions(Redlock redlock, Jobs jobs, ActionLog log) {
 
     public Map<String, Object> holder(String name) {
-        return holders(name).findFirst().map(LockActions::asMap).orElseGet(() -> start(name, false));
+        return holders(name).findFirst().map(EngineActions::asMap).orElseGet(() -> start(name, false));
     }
 
     public Map<String, Object> list(int limit) {
         LockList found = redlock.admin().locks(limit);
         Map<String, Object> map = new LinkedHashMap<>();
-        map.put("locks", found.locks().stream().map(LockActions::asMap).toList());
+        map.put("locks", found.locks().stream().map(EngineActions::asMap).toList());
         map.put("truncated", found.isTruncated());
         return map;
     }
@@ -47,6 +52,28 @@ public record LockActions(Redlock redlock, ActionLog log) {
             throw log.refused("Nobody holds " + lock + " under this grant any more, so nothing was freed.");
         }
         return "Freed " + lock + ". Its holder loses it at the next extension.";
+    }
+
+    /** Reads local state only. */
+    public static List<Map<String, Object>> jobsOf(Jobs jobs) {
+        return jobs.statuses().stream().map(EngineActions::asMap).toList();
+    }
+
+    /** Returns a sentence for the operator. */
+    public String runAgain(String name) {
+        ScheduledJob job = jobs.find(name)
+                .orElseThrow(() -> new IllegalArgumentException("This member has no job " + SafeText.quoted(name)
+                        + ". It has "
+                        + jobs.statuses().stream()
+                                .map(known -> SafeText.quoted(known.name()))
+                                .toList() + "."));
+        log.asked("run the latest tick of job " + SafeText.quoted(name) + " again");
+        try {
+            return "One member will run tick " + job.runAgain() + " of job " + SafeText.quoted(name) + " again.";
+        } catch (RedlockException | IllegalStateException failure) {
+            log.failed(failure);
+            throw failure;
+        }
     }
 
     private ForcedRelease remove(String name, String grant) {
@@ -86,6 +113,16 @@ public record LockActions(Redlock redlock, ActionLog log) {
                 held.remaining().equals(LeaseRequest.FOREVER)
                         ? -1
                         : held.remaining().toMillis());
+        return map;
+    }
+
+    private static Map<String, Object> asMap(JobStatus job) {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("name", job.name());
+        map.put("finished", job.finished().map(Instant::toString).orElse(""));
+        map.put("outcome", Meters.word(job.outcome()));
+        map.put("runner", job.runner().orElse(""));
+        map.put("due", job.due().map(Instant::toString).orElse(""));
         return map;
     }
 
