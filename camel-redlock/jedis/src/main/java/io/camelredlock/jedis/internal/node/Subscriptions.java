@@ -42,10 +42,15 @@ final class Subscriptions implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
+    /** Redis's idle timeout applies to a connection without channels. */
     private static final long PING_PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** Several pings must have gone unanswered. */
-    private static final int READ_TIMEOUT_MILLIS = 5_000;
+    /** Some services charge for each command, and a dead subscription only makes waiters poll. */
+    private static final long SUBSCRIBED_PING_PERIOD_NANOS =
+            Duration.ofSeconds(3).toNanos();
+
+    /** Two pings must have gone unanswered. */
+    private static final int READ_TIMEOUT_MILLIS = 8_000;
 
     /** Longer than the backoff, because only an operator can add a missing permission. */
     private static final long PAUSE_AFTER_REFUSAL_NANOS = Duration.ofSeconds(5).toNanos();
@@ -99,7 +104,8 @@ final class Subscriptions implements Runnable {
             changed.clear(); // A new connection subscribes to all wanted channels.
             return;
         }
-        boolean isPingDue = nowNanos - pingedNanos >= PING_PERIOD_NANOS;
+        boolean isPingDue =
+                nowNanos - pingedNanos >= (wanted.isEmpty() ? PING_PERIOD_NANOS : SUBSCRIBED_PING_PERIOD_NANOS);
         if (!isPingDue && changed.isEmpty()) {
             return;
         }

@@ -178,7 +178,7 @@ class SubscriptionsIT extends SingleNodeFixture {
         watch(JOB);
         proxy.cut();
         await().atMost(TIMEOUT.multipliedBy(2)).until(() -> proxy.connections() > 2);
-        Engines.pass(Duration.ofSeconds(6)); // the command connection times out before the subscription
+        Engines.pass(Duration.ofSeconds(9)); // the command connection times out before the subscription
 
         proxy.heal();
 
