@@ -83,6 +83,7 @@
     <jmh.version>1.37</jmh.version>
     <artemis.version>2.44.0</artemis.version>
     <h2.version>2.4.240</h2.version>
+    <luaj.version>3.0.1</luaj.version>
     <!-- The broker of the tests must match the client that camel-kafka brings. -->
     <kafka.version>3.9.1</kafka.version>
     <hibernate.version>7.4.17.Final</hibernate.version>
@@ -225,6 +226,11 @@
         <groupId>org.apache.activemq</groupId>
         <artifactId>artemis-jakarta-client</artifactId>
         <version>${artemis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.luaj</groupId>
+        <artifactId>luaj-jse</artifactId>
+        <version>${luaj.version}</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>

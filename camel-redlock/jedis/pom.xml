@@ -48,6 +48,12 @@
       <artifactId>redlock-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The simulation runs the scripts. -->
+    <dependency>
+      <groupId>org.luaj</groupId>
+      <artifactId>luaj-jse</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The database of an example. -->
     <dependency>
       <groupId>com.h2database</groupId>

@@ -4,7 +4,6 @@ package io.camelredlock.core.model;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.Command;
-import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Outcome;
 import java.util.List;
 
@@ -13,27 +12,34 @@ final class ModelCall {
 
     private ModelCall() {}
 
-    static Answer execute(Call call, long padMillis, ModelServer server, boolean isEarlierRelease) {
+    static Answer execute(Call call, Sender sender, ModelServer server) {
+        long padMillis = sender.padMillis();
         Command asked = call.command();
         boolean skips = call.isRenewal()
                 && asked.resources().stream()
                         .noneMatch(resource -> server.lastHolder(resource).isEmpty());
-        Answer answer = server.execute(
-                new Command(
-                        asked.verb(),
-                        asked.resources(),
-                        asked.tokens(),
-                        asked.ttlMillis() + padMillis,
-                        skips ? List.of() : asked.fences(),
-                        asked.member()),
-                isEarlierRelease);
+        Command command = new Command(
+                asked.verb(),
+                asked.resources(),
+                asked.tokens(),
+                asked.ttlMillis() + padMillis,
+                skips ? List.of() : asked.fences(),
+                asked.member());
+        ModelScript script = new ModelScript(
+                server.store(),
+                command,
+                server.nowMillis(),
+                server.longest().toMillis(),
+                server.records(),
+                sender.isEarlierRelease());
+        Answer answer = script.run();
+        server.channels().publish(command, script, answer);
         if (call.endsTerm() && answer.outcome() == Outcome.OK) {
             asked.resources().forEach(server::forgetUnreleased);
         }
-        Evidence shown = answer.evidence();
+        long since = server.ledger().sinceMillis();
         return skips && answer.outcome() == Outcome.OK
-                ? Answer.ok(asked.fences())
-                        .withEvidence(new Evidence(shown.incarnation(), shown.clock(), false, shown.neverClean()))
-                : answer;
+                ? Answer.ok(asked.fences()).withEvidence(server.evidence(false, 0, since))
+                : answer.withEvidence(server.evidence(script.isVanished(), script.endedMillis(), since));
     }
 }

@@ -57,7 +57,7 @@ final class ModelChannels {
         }
     }
 
-    private List<ModelNode> subscribers(Resource resource) {
+    List<ModelNode> subscribers(Resource resource) {
         List<ModelNode> subscribers = new ArrayList<>(links);
         subscribers.removeIf(link -> !link.watches(resource));
         return subscribers;

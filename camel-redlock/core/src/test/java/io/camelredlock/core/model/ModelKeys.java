@@ -9,7 +9,12 @@ import java.util.OptionalLong;
 /** Reads and changes the keys of a {@link ModelServer} without a script, as an operator or another library would. */
 public abstract class ModelKeys {
 
-    abstract ModelStore store();
+    public abstract ServerData data();
+
+    /** Only for a server that runs the model of the scripts. */
+    ModelStore store() {
+        return (ModelStore) data();
+    }
 
     /** The time on the server's clock. */
     public abstract long nowMillis();
@@ -33,13 +38,13 @@ public abstract class ModelKeys {
 
     /** Deletes the key without notifying anybody. */
     public void delete(Resource resource) {
-        store().remove(resource);
+        data().remove(resource);
     }
 
     /** Deletes the key and its metadata. */
     public void deleteAll(Resource resource) {
-        store().remove(resource);
-        store().removeMeta(resource);
+        data().remove(resource);
+        data().removeMeta(resource);
     }
 
     /** Removes the end of the latest unreleased grant from the meta hash (S-T8). */
@@ -49,26 +54,25 @@ public abstract class ModelKeys {
     }
 
     public void setCounter(Resource resource, long value) {
-        ModelStore.Meta meta = store().meta(resource);
-        store().put(resource, new ModelStore.Meta(value, meta.member(), meta.endMillis(), meta.vanishedMillis()));
+        data().setCounter(resource, value);
     }
 
     /** Until when the resource is held; empty if it is free. */
     public Optional<Duration> timeLeft(Resource resource) {
-        return Optional.ofNullable(store().own(resource, nowMillis()))
+        return Optional.ofNullable(data().own(resource, nowMillis()))
                 .map(own -> Duration.ofMillis(own.endMillis() - nowMillis()));
     }
 
     public Optional<String> token(Resource resource) {
-        return Optional.ofNullable(store().own(resource, nowMillis())).map(ModelStore.Own::token);
+        return Optional.ofNullable(data().own(resource, nowMillis())).map(ModelStore.Own::token);
     }
 
     public String forcedToken(Resource resource) {
-        return store().forced(resource);
+        return data().forced(resource);
     }
 
     public String lastHolder(Resource resource) {
-        return store().meta(resource).member();
+        return data().holder(resource);
     }
 
     /** The number of the mark, if it counts. */
@@ -82,12 +86,11 @@ public abstract class ModelKeys {
     }
 
     public boolean isHeld(Resource resource) {
-        return store().own(resource, nowMillis()) != null;
+        return data().own(resource, nowMillis()) != null;
     }
 
     /** Whether that member holds the resource here, under a fencing token that is no lower. */
     public boolean isHeldBy(String member, Resource resource, long fence) {
-        ModelStore.Meta meta = store().meta(resource);
-        return isHeld(resource) && meta.member().equals(member) && meta.counter() >= fence;
+        return isHeld(resource) && lastHolder(resource).equals(member) && data().counter(resource) >= fence;
     }
 }

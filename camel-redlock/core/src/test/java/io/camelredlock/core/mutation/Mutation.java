@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One replacement in the source of a type. Mutating sources keeps test switches out of the product.
+ * One replacement in the source of a type, or in a script such as {@code acquire.lua}. Mutating sources keeps test switches out of the product.
  *
  * @param before text that the source contains exactly once; any white space matches any other
  * @param detectedBy {@code Class#method} or {@code Class#method(arguments)} of a test that must fail, or the random schedules that must find a violation: a takeover mode,
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  */
 public record Mutation(String name, String type, String before, String after, String detectedBy) {
 
+    private static final Path RESOURCES = Path.of("src", "main", "resources");
     private static final Map<String, Path> SOURCES = sources();
 
     /** The Java files of the core and of the module whose tests run, by the name of their type. */
@@ -53,6 +55,13 @@ public record Mutation(String name, String type, String before, String after, St
                 .as("%s: occurrences in %s of %s", name, type, before)
                 .isOne();
         return text.matcher(source).replaceFirst(Matcher.quoteReplacement(after));
+    }
+
+    /** The place of a script on the class path; empty for a type. */
+    Optional<Path> resource() {
+        return Optional.ofNullable(SOURCES.get(type))
+                .filter(file -> file.startsWith(RESOURCES))
+                .map(RESOURCES::relativize);
     }
 
     boolean isDetectedByATest() {

@@ -71,6 +71,12 @@ public abstract class MutationTesting {
     }
 
     private static void compile(Mutation mutant, Path classes) throws IOException {
+        if (mutant.resource().isPresent()) {
+            Path script = classes.resolve(mutant.resource().get());
+            Files.createDirectories(script.getParent());
+            Files.writeString(script, mutant.mutate());
+            return;
+        }
         Path source = Files.writeString(classes.resolve(mutant.type() + ".java"), mutant.mutate());
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int result = ToolProvider.getSystemJavaCompiler()

@@ -58,7 +58,11 @@ public enum Extra {
     /** Clocks step, but the nodes keep their ledgers, so that a falling token has no excuse. */
     KEPT_LEDGERS,
     /** A third of the processes run the scripts of release 0.5.0. */
-    EARLIER_SCRIPTS;
+    EARLIER_SCRIPTS,
+    /** A third of the processes may not call INFO. Half of the schedules in {@code marker} have it, unless the nodes evict. */
+    HIDDEN_INFO,
+    /** The processes join the list of members, and verify their leases. */
+    QUESTIONS;
 
     private static final int ONE_IN = 8;
 
@@ -83,8 +87,8 @@ public enum Extra {
         SplittableRandom random = new SplittableRandom(31 * seed);
         Set<Extra> drawn = EnumSet.noneOf(Extra.class);
         for (Extra extra : values()) {
-            if (random.nextInt(RARE.contains(extra) || extra.compareTo(HEALTHY_MAJORITY) >= 0 ? 2 * ONE_IN : ONE_IN)
-                    == 0) {
+            int oneIn = RARE.contains(extra) || extra.compareTo(HEALTHY_MAJORITY) >= 0 ? 2 * ONE_IN : ONE_IN;
+            if (random.nextInt(extra == HIDDEN_INFO ? 2 : oneIn) == 0) {
                 drawn.add(extra);
             }
         }

@@ -207,7 +207,7 @@ final class Faults {
                 Figure.LISTED_LOCK_EVICTED,
                 server.isHeld(resource)
                                 && keys == ModelServer.KEY_AND_HASH
-                                && server.ledger().sinceMillis() != 0
+                                && server.data().sinceMillis() != 0
                         ? 1
                         : 0);
         server.evict(resource, keys);

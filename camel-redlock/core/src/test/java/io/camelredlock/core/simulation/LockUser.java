@@ -158,6 +158,9 @@ final class LockUser implements SimulatedClient.Work {
     }
 
     private void goOn(Lease lease, Runnable next) {
+        if (world.extras().contains(Extra.QUESTIONS)) {
+            process.ask("a verification", Duration.ZERO, lease::verifyAsync);
+        }
         // many extensions, so that a late one can follow a newer one
         switch (random.nextInt(holdsOne ? 2 : 0, extendsOften ? 20 : 8)) {
             case 0 -> next.run(); // neglects the lease

@@ -44,6 +44,9 @@ public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Se
         if (chosen.contains(Extra.CACHE)) {
             chosen.add(Extra.EVICTIONS);
         }
+        if (takeover != Takeover.MARKER || chosen.contains(Extra.EVICTIONS)) {
+            chosen.remove(Extra.HIDDEN_INFO);
+        }
         if (!Collections.disjoint(chosen, LOSE_FLOORS)) {
             chosen.remove(Extra.KEPT_LEDGERS);
         }
@@ -52,7 +55,8 @@ public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Se
 
     /** The modes that keep terms concern one node, which is a Sentinel group, a moving address or a single server. */
     private static void fitToOneNode(Set<Extra> chosen, SplittableRandom random) {
-        chosen.removeAll(Set.of(Extra.EVEN_NODES, Extra.CLUSTER, Extra.DOUBLE_FAULTS, Extra.NEW_NAMES));
+        chosen.removeAll(
+                Set.of(Extra.EVEN_NODES, Extra.CLUSTER, Extra.DOUBLE_FAULTS, Extra.NEW_NAMES, Extra.QUESTIONS));
         if (Collections.disjoint(chosen, Set.of(Extra.SENTINEL, Extra.ADDRESS, Extra.UNUSED_SERVERS))) {
             int place = random.nextInt(10);
             chosen.add(place < 4 ? Extra.SENTINEL : place < 9 ? Extra.ADDRESS : Extra.UNUSED_SERVERS);
@@ -105,7 +109,7 @@ public record SchedulePlan(long seed, Takeover takeover, boolean nodesForget, Se
 
     /** Whether the schedule runs decisions of the Jedis module, which the tests of the core cannot reach. */
     public boolean needsRoutes() {
-        return topology() != null || risks(Extra.EVICTIONS);
+        return topology() != null || risks(Extra.EVICTIONS) || risks(Extra.HIDDEN_INFO);
     }
 
     @Override

@@ -99,9 +99,7 @@ final class SimulatedClient {
                 .toList();
         links.forEach(link -> {
             link.delay(this::shortDelay);
-            if (options.mixedTtl()) {
-                link.padKeys(options);
-            }
+            link.sendAs(options);
             link.checkEvery(options.maxTtl().dividedBy(4));
             if (options.takeover() == Takeover.ROLL_CALL) {
                 link.checkNewData();

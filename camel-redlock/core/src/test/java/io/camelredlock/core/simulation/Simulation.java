@@ -141,7 +141,7 @@ final class Simulation {
         int pairs = extras.contains(Extra.HEALTHY_MAJORITY) ? 1 + random.nextInt(2) : random.nextInt(3);
         int nodes = plan.keepsTerms() ? 1 : 1 + 2 * pairs + (extras.contains(Extra.EVEN_NODES) ? 1 : 0);
         return Arrays.asList(IntStream.rangeClosed(1, topology == ModelGroup.Kind.CLUSTER ? 3 : nodes)
-                .mapToObj(number -> new ModelServer(time, "node-" + number))
+                .mapToObj(number -> new ModelServer(time, "node-" + number, routes.newData()))
                 .toArray(ModelServer[]::new));
     }
 
@@ -330,12 +330,19 @@ final class Simulation {
         clients.add(client);
         blackouts.started(client);
         connect(client, own);
+        if (plan.extras().contains(Extra.QUESTIONS)) {
+            client.redlock().membership().join();
+        }
         client.work().begin();
     }
 
     private void connect(SimulatedClient client, RedlockOptions own) {
         if (plan.extras().contains(Extra.EARLIER_SCRIPTS) && extraRandom.nextInt(3) == 0) {
             client.links().forEach(ModelNode::runEarlierRelease);
+        }
+        if (plan.risks(Extra.HIDDEN_INFO)) {
+            boolean mayCallInfo = extraRandom.nextInt(3) > 0;
+            client.links().forEach(link -> routes.trustMarker(link, mayCallInfo));
         }
         if (plan.risks(Extra.EVICTIONS)) {
             client.links().forEach(routes::checkEvictions);

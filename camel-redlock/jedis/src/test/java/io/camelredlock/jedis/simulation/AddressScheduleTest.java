@@ -7,6 +7,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.ServerData;
 import io.camelredlock.core.simulation.MutedLog;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
@@ -205,7 +206,7 @@ class AddressScheduleTest {
         evictHeldLock(scene);
         scene.join();
         scene.pass(3_000);
-        scene.server().ledger().breakSeal(); // Only the note dates the eviction now.
+        scene.server().data().evict(ServerData.NodeKey.FINGERPRINT); // Only the note dates the eviction now.
 
         takesOver(scene, scene.waiter(), 1_100);
     }

@@ -46,17 +46,22 @@ final class FailoverScene {
     private final SplittableRandom random = new SplittableRandom(1);
     private final Referee referee = new Referee(time, new Figures(), true, false, MAX_TTL.toNanos());
     private final List<ModelGroup> groups;
-    private final Routes routes = new ShippedRoutes();
+    private final Routes routes;
     private int members;
 
     FailoverScene(ModelGroup.Kind kind, int nodes) {
+        this(kind, nodes, new ShippedRoutes());
+    }
+
+    FailoverScene(ModelGroup.Kind kind, int nodes, Routes routes) {
+        this.routes = routes;
         groups =
                 IntStream.range(0, nodes).mapToObj(node -> newGroup(kind, node)).toList();
         time.afterEach(referee::look);
     }
 
     private ModelGroup newGroup(ModelGroup.Kind kind, int node) {
-        ModelServer server = new ModelServer(time, "node-" + node);
+        ModelServer server = new ModelServer(time, "node-" + node, routes.newData());
         server.longest(MAX_TTL);
         return new ModelGroup(time, kind, server);
     }
@@ -102,7 +107,11 @@ final class FailoverScene {
 
     /** A new member that holds the lock. */
     Contender holder() {
-        Contender holder = join().acquire(MAX_TTL);
+        return holder("lock");
+    }
+
+    Contender holder(String... names) {
+        Contender holder = join().acquire(MAX_TTL, names);
         pass(100);
         assertThat(holder.holds()).isTrue();
         return holder;
@@ -201,7 +210,11 @@ final class FailoverScene {
         }
 
         Contender acquire(Duration ttl) {
-            LeaseRequest request = redlock.request("lock")
+            return acquire(ttl, "lock");
+        }
+
+        private Contender acquire(Duration ttl, String... names) {
+            LeaseRequest request = redlock.request(names)
                     .ttl(ttl)
                     .timeout(LeaseRequest.FOREVER)
                     .autoExtend(true);

@@ -11,7 +11,10 @@ import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.Sender;
 import io.camelredlock.core.simulation.MutedLog;
+import io.camelredlock.jedis.internal.script.LuaData;
+import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** For each rule of the ledger (S-G), the situation that needs it, and what the rule costs. The referee checks every event. */
+/** For each rule of the ledger (S-G), the situation that needs it, and what the rule costs. The shipped scripts run, and the referee checks every event. */
 @ExtendWith(MutedLog.class)
 class LedgerScheduleTest {
 
@@ -28,7 +31,7 @@ class LedgerScheduleTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final long ONE_WAIT = 5_500;
 
-    private final FailoverScene scene = new FailoverScene(Kind.FIXED, 1);
+    private final FailoverScene scene = new FailoverScene(Kind.FIXED, 1, new ShippedRoutes(new LuaData()));
     private final ModelServer server = scene.server();
     private final Contender next = scene.join();
 
@@ -36,10 +39,19 @@ class LedgerScheduleTest {
     void tokenRisesAfterTheHashHasExpiredAndTheClockWasSetBack() {
         release(scene.holder());
         scene.pass(61_000);
-        assertThat(server.hasCounter(LOCK)).isFalse();
         server.stepClock(HOUR.negated());
+        assertThat(server.data().counter(LOCK)).isZero();
 
         takesOver(10);
+    }
+
+    @Test
+    void tokensOfSeveralNamesRiseToo() {
+        release(scene.holder("lock", "other"));
+        scene.pass(61_000);
+        server.stepClock(HOUR.negated());
+
+        assertThat(scene.holder("lock", "other").holds()).isTrue();
     }
 
     @Test
@@ -85,6 +97,15 @@ class LedgerScheduleTest {
         Contender holder = scene.holder();
         scene.pass(6_000);
         holder.pause(10_000);
+        evict(ModelServer.KEY_AND_HASH);
+
+        takesOver(ONE_WAIT);
+    }
+
+    @Test
+    void evictedNameOfSeveralIsOutwaited() {
+        seal();
+        scene.holder("lock", "other").pause(10_000);
         evict(ModelServer.KEY_AND_HASH);
 
         takesOver(ONE_WAIT);
@@ -166,8 +187,8 @@ class LedgerScheduleTest {
     /** The ledger lists no lines of the roll, so a member that finds the roll empty must still assume a holder (S-P6). */
     @Test
     void sealDoesNotVouchForTheRoll() {
-        FailoverScene alone = new FailoverScene(Kind.NEVER_MOVES, 1);
-        alone.server().ledger().seal(alone.server().nowMillis());
+        FailoverScene alone = new FailoverScene(Kind.NEVER_MOVES, 1, new ShippedRoutes(new LuaData()));
+        alone.server().data().checkSeal(true, Sender.USUAL, alone.server());
         alone.pass(30_000);
         alone.server().evictRoll();
         Contender member = alone.join(Takeover.ROLL_CALL).acquire(FailoverScene.MAX_TTL);

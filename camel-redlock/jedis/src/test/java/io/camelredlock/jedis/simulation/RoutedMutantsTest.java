@@ -241,6 +241,12 @@ class RoutedMutantsTest extends MutationTesting {
                     "true",
                     "EarlierTermTest#memberThatHasNotOutwaitedTheLeaderProvesNothing(GUARDED)"),
             new Mutation(
+                    "S-T9 a member without INFO makes the others wait",
+                    "DataMarker",
+                    "hidesRunId ? field(stored, 1) : runId",
+                    "runId",
+                    "RoutedSimulationTest#memberWithoutInfoCausesNoWait"),
+            new Mutation(
                     "S-T9 a member replaces a marker with ids that it cannot see",
                     "DataMarker",
                     "hidesRunId ? field(stored, 1) : runId",

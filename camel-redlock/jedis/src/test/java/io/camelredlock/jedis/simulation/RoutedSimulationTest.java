@@ -4,6 +4,7 @@ package io.camelredlock.jedis.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.simulation.Extra;
 import io.camelredlock.core.simulation.Figures.Figure;
 import io.camelredlock.core.simulation.MutedLog;
 import io.camelredlock.core.simulation.SchedulePlan;
@@ -49,6 +50,15 @@ class RoutedSimulationTest {
                             Figure.PROCESS_PAUSED,
                             Figure.SENTINEL_RESTARTED);
         }
+    }
+
+    @Test
+    void memberWithoutInfoCausesNoWait() {
+        Schedules schedules = new Schedules(new ShippedRoutes())
+                .run(1, 1_000, plan -> plan.extras().contains(Extra.HIDDEN_INFO));
+
+        assertThat(schedules.figures(Takeover.MARKER).of(Figure.SCHEDULES)).isGreaterThan(5);
+        assertThat(schedules.violations()).noneMatch(violation -> violation.contains("waited without a cause"));
     }
 
     @Test

@@ -26,7 +26,7 @@ class MixedTtlScheduleTest {
         server.longest(RedlockOptions.LONGEST_MIXED_TTL);
         ModelCluster.Member member =
                 cluster.member("ttl-" + ttl, RedlockOptions.builder().ttl(ttl));
-        member.link(0).padKeys(member.redlock().options());
+        member.link(0).sendAs(member.redlock().options());
         return member.redlock();
     }
 

@@ -27,6 +27,8 @@ final class SimulatedEvictions implements Inspection {
             evictions = new EvictionCheck();
             evictions.readPolicy(1, "allkeys-lru");
         }
+        boolean knowsLedger = !link.sender().isEarlierRelease();
+        long since = shown.listedSinceMillis();
         ModelStats stats = server.stats();
         long nodeMillis = shown.clock().nodeMillis();
         if (isNewConnection || isCheck || evictions.needsCounters()) {
@@ -39,8 +41,8 @@ final class SimulatedEvictions implements Inspection {
                 evictions.readNote(stats.note(), runId);
                 evictions.noted(nodeMillis);
             });
-            if (evictions.wantsSeal() && !link.isEarlierRelease()) {
-                server.ledger().seal(nodeMillis);
+            if (knowsLedger) {
+                since = server.data().checkSeal(evictions.wantsSeal(), link.sender(), server);
             }
         }
         return new Evidence(
@@ -52,6 +54,6 @@ final class SimulatedEvictions implements Inspection {
                 shown.unreleasedEndMillis(),
                 evictions.evictedMillis(nodeMillis),
                 shown.promoted(),
-                link.isEarlierRelease() ? 0 : server.ledger().sinceMillis());
+                knowsLedger ? since : 0);
     }
 }

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.model;
+
+import io.camelredlock.core.RedlockOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a script knows of the member that calls it.
+ *
+ * @param options null for a member whose {@code maxTtl} is the server's longest ttl
+ * @param isEarlierRelease whether it is release 0.5.0, which knows no ledger
+ */
+public record Sender(@Nullable RedlockOptions options, boolean isEarlierRelease) {
+
+    public static final Sender USUAL = new Sender(null, false);
+
+    /** Keys last longer beside members with the longest ttl, because those tolerate larger clock steps (S-N5). */
+    long padMillis() {
+        return options == null || !options.mixedTtl()
+                ? 0
+                : (long) (options.driftFactor()
+                        * options.longestMaxTtl().minus(options.maxTtl()).toMillis()
+                        / 2);
+    }
+}
