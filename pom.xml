@@ -58,8 +58,8 @@
     <fork.timeout>1200</fork.timeout>
     <!-- In a short run, the optimizing compiler only takes a core from the tests. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
-    <!-- -Dslow adds the tests with this tag. -->
-    <excludedGroups>slow</excludedGroups>
+    <!-- -Dslow adds the tests with these tags. -->
+    <excludedGroups>slow,camel-contract</excludedGroups>
     <!-- The tests provoke thousands of warnings. Their output goes to the reports under target. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 

@@ -9,6 +9,7 @@ import io.camelredlock.core.simulation.Figures.Figure;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs the engine on independent servers under random faults in virtual time. The tests of the Jedis module run the other schedules.
  * {@code src-docs/internals/simulation.md} shows how to select schedules and replay a seed.
  */
+@Tag("slow")
 @ExtendWith(MutedLog.class)
 class SimulationTest {
 

@@ -11,10 +11,12 @@ import io.camelredlock.core.simulation.SchedulePlan;
 import io.camelredlock.core.simulation.Schedules;
 import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the random schedules that need this module: Sentinels, clusters, addresses, unused servers and evictions. */
+@Tag("slow")
 @ExtendWith(MutedLog.class)
 class RoutedSimulationTest {
 
