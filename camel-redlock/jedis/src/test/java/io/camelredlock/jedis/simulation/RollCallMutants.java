@@ -43,7 +43,7 @@ final class RollCallMutants {
                     "RollCall",
                     "lapsed = Map.of(seat.name(), calls);",
                     "",
-                    "RollCallTest#outageThatKeepsTheServerCostsNoWait"),
+                    "RollCallTest#outageThatBeginsWithALostReplyCostsNoWait"),
             new Mutation(
                     "S-P1 a member has a fixed name",
                     "RollCaller",

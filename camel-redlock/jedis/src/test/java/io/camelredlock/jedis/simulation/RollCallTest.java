@@ -212,6 +212,24 @@ class RollCallTest {
         assertThat(members).allMatch(RollCallTest::isAdmitted);
     }
 
+    /** The member has not seen its last call, so its lapsed line looks like a living member's. */
+    @Test
+    void outageThatBeginsWithALostReplyCostsNoWait() {
+        Contender member = admitted();
+        member.link(0).refuse(command -> {
+            member.link(0).loseReplies(command.verb() == Verb.ROLL);
+            return false;
+        });
+        scene.pass(SOON);
+        member.link(0).down(true);
+        scene.pass(LONG);
+        member.link(0).refuse(command -> false);
+        member.link(0).loseReplies(false);
+        member.link(0).down(false);
+        scene.pass(SOON);
+        assertThat(isAdmitted(member)).isTrue();
+    }
+
     @Test
     void eachArrivalAndEachRestoredProcessHasANewName() {
         Contender member = admitted();
