@@ -15,6 +15,11 @@ jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 360
+    # GitHub ends a job after six hours, and all stages in a row can take longer.
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '[1, 2, 3]' || '[1]') }}
     # .ci/run expects root on Debian. Its own Docker engine needs the privileges, and the init process reaps killed servers.
     container:
       image: debian:12
@@ -56,15 +61,15 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - name: Run all stages
+      - name: Run a shard of all stages
         if: env.FULL == 'true'
         run: |
           ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
           export JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64
-          PATH=$JAVA_HOME/bin:$PATH .ci/run full
+          PATH=$JAVA_HOME/bin:$PATH .ci/run full ${{ matrix.shard }}/${{ strategy.job-total }}
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.shard }}
           path: "**/target/**/*-reports"
