@@ -582,7 +582,7 @@
         <fork.timeout>2700</fork.timeout>
       </properties>
     </profile>
-    <!-- The long forms of some tests take half an hour. -->
+    <!-- The long forms of some tests take half an hour, and those of one stage an hour. -->
     <profile>
       <id>long</id>
       <activation>
@@ -592,7 +592,7 @@
       </activation>
       <properties>
         <test.timeout>40 m</test.timeout>
-        <fork.timeout>2700</fork.timeout>
+        <fork.timeout>5400</fork.timeout>
       </properties>
     </profile>
     <!-- A test that is named on the command line runs even if it is slow. -->
