@@ -165,8 +165,8 @@ class RoutedMutantsTest extends MutationTesting {
             new Mutation(
                     "S-T6 a noted eviction is over",
                     "EvictionCheck",
-                    "nodeMillis : notedMillis",
-                    "nodeMillis : 0",
+                    "Math.max(notedMillis, assumed)",
+                    "assumed",
                     "AddressScheduleTest#evictionCostsANewMemberOnlyTheRestOfTheLongestHold"),
             new Mutation(
                     "S-T6 every member dates an eviction anew",

@@ -58,6 +58,13 @@ final class MarkerModeIT {
                         "old snapshot with master_replid",
                         () -> secondHolder(servers(1), NO_RUN_ID, MarkerModeIT::rewind, true))
                 .add(
+                        "old snapshot without INFO",
+                        () -> secondHolder(
+                                servers(1).arguments("--rename-command", "INFO", "OTHER"),
+                                Map.of(),
+                                MarkerModeIT::rewind,
+                                true))
+                .add(
                         "the stated limit: old snapshot without ids",
                         () -> secondHolder(servers(1), NO_IDS, MarkerModeIT::rewind, false))
                 .add("a member without INFO joins", () -> besideMemberWithoutInfo(1, false))
@@ -80,6 +87,9 @@ final class MarkerModeIT {
             List<Optional<String>> before = markers(nodes);
 
             Redlock joining = Engines.connected(engines.connect(blind, marker()));
+            assertThat(nodes.all())
+                    .allMatch(node -> node.get("redlock-node:evictions").isEmpty(), "has no note of an eviction");
+            assertThat(seeing.tryAcquire("at once")).isPresent();
             Engines.hold(joining, "other");
 
             Engines.await()
