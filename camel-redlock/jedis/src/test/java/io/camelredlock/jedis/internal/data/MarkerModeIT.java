@@ -47,23 +47,13 @@ final class MarkerModeIT {
                 .add(
                         "flush without master_replid",
                         () -> secondHolder(servers(1), Map.of("master_replid", ""), RedisNode::flush, true))
-                .add(
-                        "flush without INFO",
-                        () -> secondHolder(
-                                servers(1).arguments("--rename-command", "INFO", "OTHER"),
-                                Map.of(),
-                                RedisNode::flush,
-                                true))
+                .add("flush without INFO", () -> secondHolder(serverWithoutInfo(), Map.of(), RedisNode::flush, true))
                 .add(
                         "old snapshot with master_replid",
                         () -> secondHolder(servers(1), NO_RUN_ID, MarkerModeIT::rewind, true))
                 .add(
                         "old snapshot without INFO",
-                        () -> secondHolder(
-                                servers(1).arguments("--rename-command", "INFO", "OTHER"),
-                                Map.of(),
-                                MarkerModeIT::rewind,
-                                true))
+                        () -> secondHolder(serverWithoutInfo(), Map.of(), MarkerModeIT::rewind, true))
                 .add(
                         "the stated limit: old snapshot without ids",
                         () -> secondHolder(servers(1), NO_IDS, MarkerModeIT::rewind, false))
@@ -103,6 +93,10 @@ final class MarkerModeIT {
 
     private static List<Optional<String>> markers(RedisNodes nodes) {
         return nodes.all().stream().map(node -> node.get("redlock-node:marker")).toList();
+    }
+
+    private static RedisNodes.Builder serverWithoutInfo() {
+        return servers(1).arguments("--rename-command", "INFO", "OTHER");
     }
 
     private static RedisNodes.Builder servers(int count) {
