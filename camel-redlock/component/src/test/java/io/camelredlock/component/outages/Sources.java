@@ -36,9 +36,14 @@ final class Sources implements AutoCloseable {
         database.setMaxConnections(1_000);
     }
 
-    void connect(CamelContext member) {
+    void connect(CamelContext member) throws Exception {
         member.addComponent("jms", jms.component());
         member.getRegistry().bind("database", database);
+        // The template stays open, because Camel 4.22 discards a seda: queue when its last producer stops and it has no
+        // consumer. A route behind master: has none until a second after the election.
+        ProducerTemplate template = member.createProducerTemplate();
+        member.addService(template);
+        member.getRegistry().bind("template", template);
     }
 
     /** Creates an empty source, and returns the URI of its consumer. */
@@ -79,12 +84,10 @@ final class Sources implements AutoCloseable {
         sender.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT).send(sender.createQueue(queue), "" + item);
     }
 
-    static void enqueue(CamelContext member, String queue, int item) throws IOException {
-        try (ProducerTemplate template = member.createProducerTemplate()) {
-            // On Camel 4.14, a queue behind master: may not exist, and the producer does not create it.
-            member.getEndpoint("seda:" + queue, SedaEndpoint.class).getQueue();
-            template.sendBody("seda:" + queue, item);
-        }
+    static void enqueue(CamelContext member, String queue, int item) {
+        // On Camel 4.14, a queue behind master: may not exist, and the producer does not create it.
+        member.getEndpoint("seda:" + queue, SedaEndpoint.class).getQueue();
+        member.getRegistry().findSingleByType(ProducerTemplate.class).sendBody("seda:" + queue, item);
     }
 
     static int itemOf(Exchange exchange) {
