@@ -16,6 +16,9 @@ final class EvictionWarnings {
             "Redis evicts keys, so locks that need its vote wait. That ends after one takeover wait, unless keyPrefix is empty,"
                     + " members of 0.5.0 or earlier or without fencing take locks, or Redis evicts keys without an expiry."
                     + " If it lasts, raise maxmemory, or set maxmemory-policy to volatile-lru or noeviction";
+    private static final String ASSUMED =
+            "its INFO hides evicted_keys, so this member assumes an eviction whenever it connects, and its own locks wait"
+                    + " once. To avoid that wait, let the Redis user call INFO";
     private static final String MARKS =
             "Redis evicts keys, and may evict the records of finished messages, files and ticks, which then run again:"
                     + " raise maxmemory, or use a Redis with maxmemory-policy noeviction";
@@ -40,17 +43,18 @@ final class EvictionWarnings {
     }
 
     /** Takes the evidence of a periodic check. */
-    void observe(Evidence shown) {
+    void observe(Evidence shown, boolean isOnlyAssumed) {
         long nodeMillis = shown.clock().nodeMillis();
         if (nodeMillis == 0) {
             return;
         }
         List<String> warnings = new ArrayList<>();
         if (nodeMillis - shown.unlistedEvictionMillis() < longestMillis) {
-            warnings.add(WAITS);
-            log.mention(WAITS, shown.clock().receivedNanos());
+            String waits = isOnlyAssumed ? ASSUMED : WAITS;
+            warnings.add(waits);
+            log.mention(waits, shown.clock().receivedNanos());
         }
-        if (usesMarks && nodeMillis - shown.evictedMillis() < MARKS_MILLIS) {
+        if (usesMarks && !isOnlyAssumed && nodeMillis - shown.evictedMillis() < MARKS_MILLIS) {
             warnings.add(MARKS);
             log.mentionOnce(MARKS);
         }

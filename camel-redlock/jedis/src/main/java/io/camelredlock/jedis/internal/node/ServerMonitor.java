@@ -121,7 +121,7 @@ final class ServerMonitor {
         NodeInfo found = data.check(connection);
         Evidence seen = data.lastCheck();
         parts.callbacks().observed(seen);
-        parts.health().evictions().observe(seen);
+        parts.health().evictions().observe(seen, data.onlyAssumesEviction());
         if (seen.clock().nodeMillis() > 0) {
             batchSize.answered(1, seen.clock().tookNanos()); // One command takes hardly longer than the round trip.
         }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,7 +61,24 @@ final class MarkerModeIT {
                 .add("a member without INFO joins", () -> besideMemberWithoutInfo(1, false))
                 .add("a member without INFO joins three", () -> besideMemberWithoutInfo(3, false))
                 .add("a member without INFO came first", () -> besideMemberWithoutInfo(1, true))
+                .add("a member without INFO says why it waits", this::explainsItsWait)
                 .tests();
+    }
+
+    private void explainsItsWait() {
+        try (RedisNodes nodes = serverWithoutInfo().start()) {
+            Redlock blind = Engines.connected(engines.connect(Engines.at(nodes.addresses()), marker()));
+            Callable<String> remark = () -> blind.nodes().get(0).remark();
+
+            assertThat(Engines.await().until(remark, text -> text.contains("wait")))
+                    .contains("assumes an eviction", "call INFO")
+                    .doesNotContain("Redis evicts keys");
+
+            blind.marks("orders", Duration.ofHours(1)).write("1", 0);
+            Engines.hold(blind, "job");
+            assertThat(Engines.await().until(remark, text -> !text.contains("wait")))
+                    .doesNotContain("Redis evicts keys");
+        }
     }
 
     private void besideMemberWithoutInfo(int count, boolean comesFirst) {
