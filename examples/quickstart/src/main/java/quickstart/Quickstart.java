@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.testkit.RedisNodes;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
+import org.apache.camel.main.SimpleMainShutdownStrategy;
 
 /** One member. Enter stops its routes but not its Redis, so that another member takes over. */
 public class Quickstart extends RouteBuilder {
@@ -13,6 +14,8 @@ public class Quickstart extends RouteBuilder {
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes != null ? nodes : RedisNodes.start(1).addresses());
         Main main = new Main();
+        // Camel's default strategy adds a shutdown hook, which can block the one below for a minute.
+        main.setShutdownStrategy(new SimpleMainShutdownStrategy());
         main.bind("cluster", cluster);
         main.configure().addRoutesBuilder(new Quickstart());
         main.start();
