@@ -166,8 +166,9 @@ class AdminIT {
     void theListIsWholeAmongMillionsOfKeysAndDespiteALateAnswer() {
         try (RedisNodes large = RedisNodes.start(1)) {
             RedisNode node = large.get(0);
-            for (int portion = 0; portion < 110; portion++) {
-                node.command("EVAL", "for i = 1, 20000 do redis.call('SET', ARGV[1] .. i, 1) end", "0", portion + ":");
+            // Small portions keep each script within the client's timeout on a busy machine.
+            for (int portion = 0; portion < 1_100; portion++) {
+                node.command("EVAL", "for i = 1, 2000 do redis.call('SET', ARGV[1] .. i, 1) end", "0", portion + ":");
             }
             Redlock redlock = engines.connected(large.addresses(), RedlockOptions.builder());
             IntStream.range(0, 50)
