@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelServer;
@@ -57,6 +58,28 @@ class TermAfterReleaseTest {
         cluster.pass(ANY_WAIT);
 
         assertFollowsRelease(only, false);
+    }
+
+    /** The lease of the forgotten leader may have lasted until the end of the wait. */
+    @ParameterizedTest
+    @CsvSource({"100, false", "1100, true"})
+    void aMemberThatFirstAsksAfterTheWaitCountsItForASecond(long millisAfterWait, boolean counts) {
+        ModelCluster cluster = new ModelCluster(3);
+        Redlock late = cluster.member("late").redlock();
+        cluster.servers().forEach(ModelServer::flush);
+        LeaderElection waiting = late.election("other", new ElectionListener() {});
+        waiting.start();
+        for (long millis = 0; !waiting.isLeader() && millis < ANY_WAIT.toMillis(); millis += 10) {
+            cluster.pass(Duration.ofMillis(10));
+        }
+        assertFollowsRelease(waiting, false);
+        cluster.pass(Duration.ofMillis(millisAfterWait));
+
+        LeaderElection election = late.election("orders", new ElectionListener() {});
+        election.start();
+        cluster.pass(Duration.ofMillis(100));
+
+        assertFollowsRelease(election, counts);
     }
 
     private static LeaderElection afterAnyWait(ModelCluster cluster, String member) {
