@@ -107,7 +107,12 @@ final class QuickHandOverIT {
 
     /** Quartz fires a new trigger for the present second, which the earlier leader may have served. */
     @ParameterizedTest
-    @ValueSource(strings = {"quartz:job?cron=*+*+*+*+*+?", "scheduler:job?scheduler=quartz&scheduler.cron=*+*+*+*+*+?"})
+    @ValueSource(
+            strings = {
+                "quartz:job?cron=*+*+*+*+*+?",
+                "cron:job?schedule=*+*+*+*+*+?",
+                "scheduler:job?scheduler=quartz&scheduler.cron=*+*+*+*+*+?"
+            })
     void aCronScheduleKeepsIt(String source) throws Exception {
         assertEachTermKeepsIt(alone(source).start());
     }

@@ -5,12 +5,15 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.fixture.TwoMembers;
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.options.CapturedLog;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.component.master.MasterComponent;
@@ -30,6 +33,9 @@ final class MasterConsumerStarterIT extends TwoMembers {
 
     @RegisterExtension
     final CapturedLog log = new CapturedLog();
+
+    private final AtomicInteger consumers = new AtomicInteger();
+    private final AtomicInteger mostConsumers = new AtomicInteger();
 
     @BeforeEach
     void retryQuickly() {
@@ -71,6 +77,31 @@ final class MasterConsumerStarterIT extends TwoMembers {
     }
 
     @Test
+    void oneConsumerRunsWhileTheMemberLeadsAndNoneOtherwiseHoweverQuicklyThatChanges() throws Exception {
+        startRoute(2);
+        awaitConsumers(1);
+        a.context.getRouteController().stopRoute("work");
+        awaitConsumers(0);
+        a.context.getRouteController().startRoute("work");
+        awaitConsumers(1);
+
+        RedlockClusterView view = a.peek("orders");
+        for (int millis : new int[] {0, 5, 20, 50, 200}) {
+            view.setDisabled(true);
+            awaitConsumers(0);
+            view.setDisabled(false);
+            await().pollDelay(Duration.ofMillis(millis)).atMost(PATIENCE).until(() -> true);
+        }
+        view.setDisabled(true);
+        awaitConsumers(0);
+        await("no late start").during(Duration.ofMillis(1_500)).atMost(PATIENCE).until(() -> consumers.get() == 0);
+
+        view.setDisabled(false);
+        awaitConsumers(1);
+        assertThat(mostConsumers).hasValue(1);
+    }
+
+    @Test
     void whatDiffersFromTheKnownReleasesIsLeftAlone() {
         record OtherConsumer(Runnable leaderPool) {}
         OtherConsumer other = new OtherConsumer(() -> {});
@@ -81,6 +112,10 @@ final class MasterConsumerStarterIT extends TwoMembers {
         assertThat(PrivateFields.write(other, "leaderPool", ScheduledExecutorService.class, "ours"))
                 .isFalse();
         assertThat(log.text()).containsOnlyOnce("master: routes start a second after each hand-over");
+    }
+
+    private void awaitConsumers(int count) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(consumers).hasValue(count));
     }
 
     private void awaitCleanStart() {
@@ -102,6 +137,8 @@ final class MasterConsumerStarterIT extends TwoMembers {
             public Consumer createConsumer(Processor processor) {
                 setDelay(0);
                 return new TimerConsumer(this, processor) {
+                    private volatile boolean runs;
+
                     @Override
                     protected void doStart() throws Exception {
                         journal.write("tries");
@@ -110,6 +147,15 @@ final class MasterConsumerStarterIT extends TwoMembers {
                             throw new IllegalStateException("the source is down");
                         }
                         super.doStart();
+                        runs = true;
+                        mostConsumers.accumulateAndGet(consumers.incrementAndGet(), Math::max);
+                    }
+
+                    @Override
+                    protected void doStop() throws Exception {
+                        consumers.addAndGet(runs ? -1 : 0);
+                        runs = false;
+                        super.doStop();
                     }
                 };
             }
