@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProtectedExchangeProperty<T>(String name) {
 
+    private static final Value REMOVED = new Value(null);
+
     private record Value(@Nullable Object content) implements SafeCopyProperty {
 
         @Override
@@ -42,7 +44,7 @@ public record ProtectedExchangeProperty<T>(String name) {
 
     /** Null removes the value. */
     public void set(Exchange exchange, @Nullable T content) {
-        Value value = new Value(content);
+        Value value = content == null ? REMOVED : new Value(content);
         exchange.setProperty(name, content == null ? null : value);
         exchange.getExchangeExtension().setSafeCopyProperty(name, value);
     }

@@ -74,6 +74,7 @@ final class GuardedStep extends StepWrapper {
     private final LossCheck loss;
     private final EndedTermCheck term;
     private final StepInProgress.Kind kind;
+    private final StepInProgress.Step body = this::run;
     private final boolean isSentAway;
     private final boolean sharesUnit;
     private final boolean sends;
@@ -156,9 +157,7 @@ final class GuardedStep extends StepWrapper {
         if (isNearLocks && isSentAway) {
             StepInProgress.cutOff(exchange);
         }
-        return isNearLocks
-                ? StepInProgress.run(kind, exchange, admitted, ending -> run(exchange, ending))
-                : run(exchange, admitted);
+        return isNearLocks ? StepInProgress.run(kind, exchange, admitted, body) : run(exchange, admitted);
     }
 
     private boolean run(Exchange exchange, AsyncCallback callback) {
@@ -208,7 +207,9 @@ final class GuardedStep extends StepWrapper {
                 restore(saved, exchange);
             }
             ExchangeLocks.restore(exchange, locks);
-            owned.forEach(level -> level.afterStep(exchange));
+            for (int i = 0; i < owned.size(); i++) {
+                owned.get(i).afterStep(exchange);
+            }
             if (isOrdinary) {
                 ErrorHandlerDetection.afterOrdinaryStep(exchange);
             }

@@ -185,7 +185,7 @@ public final class ExchangeLocks extends OrderedCompletion
     /** Shows the exchange again the locks that it saw before a step. A pollEnrich replaces them with those of a stranger. */
     public static void restore(Exchange exchange, List<ExchangeLocks> before) {
         List<ExchangeLocks> after = seenBy(exchange);
-        if (after.containsAll(before) && !wereCleared(exchange)) {
+        if ((after.equals(before) || after.containsAll(before)) && !wereCleared(exchange)) {
             return;
         }
         List<ExchangeLocks> levels = new ArrayList<>(after);
@@ -333,7 +333,11 @@ public final class ExchangeLocks extends OrderedCompletion
 
     /** Returns the locks that the exchange owns before a step. Call {@link #afterStep} on each. */
     public static List<ExchangeLocks> beforeStep(Exchange exchange) {
-        List<ExchangeLocks> owned = new ArrayList<>(seenBy(exchange));
+        List<ExchangeLocks> seen = seenBy(exchange);
+        if (seen.size() == 1 && seen.get(0).isOwnedBy(exchange)) {
+            return seen; // This runs before every step, so the usual case allocates nothing.
+        }
+        List<ExchangeLocks> owned = new ArrayList<>(seen);
         owned.removeIf(level -> !level.isOwnedBy(exchange));
         return owned;
     }

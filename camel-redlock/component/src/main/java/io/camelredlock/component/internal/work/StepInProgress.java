@@ -6,7 +6,6 @@ import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.camel.AsyncCallback;
@@ -57,7 +56,6 @@ public final class StepInProgress {
     private final String exchangeId;
     private final Kind kind;
     private final @Nullable UnitOfWork unit;
-    private final AtomicBoolean ended = new AtomicBoolean();
 
     /** The step that made this exchange. Null after the end, or a route that feeds itself would build an endless chain. */
     private volatile @Nullable StepInProgress origin;
@@ -70,6 +68,9 @@ public final class StepInProgress {
 
     private volatile boolean stopped;
     private volatile boolean settled;
+
+    @GuardedBy("this")
+    private boolean ended;
 
     @GuardedBy("this")
     private @Nullable Set<Runnable> watchers;
@@ -104,7 +105,7 @@ public final class StepInProgress {
         }
         CURRENT.set(exchange, pass);
         try {
-            return step.run(done -> {
+            return step.run(exchange, done -> {
                 pass.end(exchange, outer);
                 callback.done(done);
             });
@@ -119,7 +120,7 @@ public final class StepInProgress {
     /** Begins a step, and returns whether it has ended on this thread. */
     @FunctionalInterface
     public interface Step {
-        boolean run(AsyncCallback callback);
+        boolean run(Exchange exchange, AsyncCallback callback);
     }
 
     /** Notes that nobody waits for the copy, as when it has taken over the completions of its original. */
@@ -249,7 +250,7 @@ public final class StepInProgress {
     }
 
     private void end(Exchange exchange, @Nullable StepInProgress outer) {
-        if (ended.compareAndSet(false, true)) {
+        if (markEnded()) {
             if (kind == Kind.AGGREGATE) {
                 endedOn = Thread.currentThread();
                 // The thread runs its tasks in order: the group, this one, and then the next step.
@@ -262,6 +263,13 @@ public final class StepInProgress {
             }
             CURRENT.set(exchange, outer);
         }
+    }
+
+    /** Returns false if the step has ended before. */
+    private synchronized boolean markEnded() {
+        boolean isFirst = !ended;
+        ended = true;
+        return isFirst;
     }
 
     private void close() {
