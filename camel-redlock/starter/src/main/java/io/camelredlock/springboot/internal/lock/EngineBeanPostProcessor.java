@@ -6,14 +6,19 @@ import io.camelredlock.core.ThreadLocks;
 import io.camelredlock.core.Ticker;
 import io.camelredlock.springboot.internal.engine.SpringCloseSignal;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskExecutor;
@@ -49,26 +54,46 @@ record EngineBeanPostProcessor(ConfigurableListableBeanFactory beans, Environmen
                 long began = clock.nanos();
                 ((LongConsumer) locks).accept(timeout.toNanos()); // unlike drain, this admits later calls
                 timeout = timeout.minusNanos(clock.nanos() - began);
-                executorsBeside(name).forEach(singletons::destroySingleton);
+                beansToOutlast(name).forEach(singletons::destroySingleton);
             }
             locks.drain(timeout);
         });
     }
 
     /**
-     * Returns Spring's executors that the engine does not itself depend on. Spring may let their queued tasks finish
-     * when it destroys them, so the engine must outlast them.
+     * Returns Spring's executors and the beans that Spring would destroy before them, in Spring's order, without those that the
+     * engine depends on. Spring may let an executor's queued tasks finish when it destroys it, so the engine must outlast them.
+     * The order matters, because a bean or another executor may hand its last work to an executor.
      */
-    private Stream<String> executorsBeside(String engine) {
-        return Stream.of(beans.getBeanNamesForType(TaskExecutor.class, false, false))
-                .filter(executor -> !isNeededBy(engine, executor, new HashSet<>()));
+    private List<String> beansToOutlast(String engine) {
+        List<String> executors = Stream.of(beans.getBeanNamesForType(TaskExecutor.class, false, false))
+                .filter(executor -> !isNeededBy(engine, executor, new HashSet<>()))
+                .toList();
+        List<String> names = Stream.of(beans.getSingletonNames())
+                .dropWhile(name -> !executors.contains(name))
+                .filter(name -> executors.contains(name)
+                        || (hasDestroyMethod(name) && !isNeededBy(engine, name, new HashSet<>())))
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.reverse(names);
+        return names;
     }
 
-    private boolean isNeededBy(String bean, String executor, Set<String> seen) {
-        return bean.equals(executor)
+    /** A bean without one stays, because the last tasks may still look it up. Another engine stays for them too. */
+    private boolean hasDestroyMethod(String name) {
+        Object bean = beans.getSingleton(name);
+        return bean != null
+                && !(bean instanceof Redlock)
+                && beans.containsBeanDefinition(name)
+                && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+                && (!definition.getExternallyManagedDestroyMethods().isEmpty() // those with @PreDestroy
+                        || new UnproxiedMethods(bean.getClass(), definition).hasUnannotatedDestroyMethod());
+    }
+
+    private boolean isNeededBy(String bean, String needed, Set<String> seen) {
+        return bean.equals(needed)
                 || (seen.add(bean)
                         && Stream.of(beans.getDependenciesForBean(bean))
-                                .anyMatch(next -> isNeededBy(next, executor, seen)));
+                                .anyMatch(next -> isNeededBy(next, needed, seen)));
     }
 
     /** Returns the thread locks of the bean, if it is an engine that Spring closes. Empty for a mock too. */

@@ -67,6 +67,12 @@ record UnproxiedMethods(Class<?> bean, AbstractBeanDefinition definition) {
                 || isNamed(method, destroyMethods());
     }
 
+    boolean hasUnannotatedDestroyMethod() {
+        String[] names = destroyMethods();
+        return DisposableBean.class.isAssignableFrom(bean)
+                || (names != null && Stream.of(names).anyMatch(name -> !name.isEmpty()));
+    }
+
     /** Unless the definition names them, Spring infers {@code close} or {@code shutdown}. */
     private String @Nullable [] destroyMethods() {
         String named = definition.getDestroyMethodName();
