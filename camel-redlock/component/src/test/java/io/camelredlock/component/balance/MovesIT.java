@@ -37,6 +37,9 @@ final class MovesIT extends TwoMembers {
         await().atMost(PATIENCE).until(() -> !a.service.isLeader("export") || !a.service.isLeader("billing"));
         assertThat(a.service.isLeader("billing")).isTrue();
         TestMember.awaitLeader(b.peek("export"));
+        assertThat(electionOf(a.peek("export")).readiness())
+                .as("a plan that still counts it as led must not choose another in its place")
+                .isEqualTo(MoveReadiness.MOVING);
     }
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ public interface ElectionHandle {
      */
     Optional<String> observedLeader();
 
-    /** How ready the namespace is to move, if this member leads it. */
+    /** How ready the namespace is to move. One that this member no longer leads counts as moving. */
     MoveReadiness readiness();
 
     /** Applies the balancer's decision for this namespace. The claimant is the member of the group that says it leads. */

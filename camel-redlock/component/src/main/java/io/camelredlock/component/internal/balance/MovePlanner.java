@@ -60,6 +60,8 @@ final class MovePlanner {
         BitSet overdue = vacancies.overdue();
         BitSet underWay = (BitSet) plan.leaderless().clone();
         underWay.or(situation.draining());
+        // A move that advanced while the snapshot was taken still counts as led, and must not also use up room.
+        underWay.andNot(situation.self().leads());
         moving.and(underWay);
         if (moving.intersects(overdue)) {
             failedMoves++;

@@ -111,7 +111,8 @@ public final class NamespaceElection implements ElectionHandle {
 
     @Override
     public MoveReadiness readiness() {
-        if (machine.state() == ElectionState.MOVING) {
+        // The move may have gone beyond MOVING since the balancer saw this member lead.
+        if (machine.state() != ElectionState.LEADING) {
             return MoveReadiness.MOVING;
         }
         if (!machine.mayMove()) {

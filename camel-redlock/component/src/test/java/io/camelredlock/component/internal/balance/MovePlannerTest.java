@@ -106,6 +106,22 @@ final class MovePlannerTest {
         assertThat(step.giveUp()).hasToString("{20, 21, 22, 23, 24, 25, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99}");
     }
 
+    /** The balancer reads what it leads before what it drains, so a move that advances in between shows up in both. */
+    @Test
+    void movesGoOnIfTheyAdvanceWhileTheBalancerReads() {
+        GroupSnapshot before = situation(peer("a", 100), peer("b", 0));
+        MovePlanner planner = new MovePlanner(Duration.ofNanos(TTL));
+        planner.next(before, at -> MoveReadiness.IDLE, 0);
+        BitSet begun = planner.next(before, at -> MoveReadiness.IDLE, TTL).giveUp();
+        GroupSnapshot during =
+                new GroupSnapshot(100, before.self(), before.others(), Map.of(), begun.get(0, 4), new BitSet());
+
+        MovePlanner.Step step =
+                planner.next(during, at -> begun.get(at) ? MoveReadiness.MOVING : MoveReadiness.IDLE, TTL);
+
+        assertThat(step.giveUp().stream()).hasSize(16).allMatch(begun::get);
+    }
+
     @Test
     void atFirstOnlyTheTakerWatchesANamespaceWithoutALeader() {
         GroupSnapshot ofBystander = situation(peer("a", 99), peer("b", 0));
