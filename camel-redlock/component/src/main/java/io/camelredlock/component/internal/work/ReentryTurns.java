@@ -112,6 +112,7 @@ public final class ReentryTurns {
                 return turn;
             }
             waiting.add(turn);
+            open.forEach(inside -> inside.awaitsWaiter |= inside.waitsFor(turn));
         }
         wakeAtChanges();
         return turn;
@@ -194,6 +195,10 @@ public final class ReentryTurns {
     }
 
     private synchronized @Nullable ReentryTurn takeNext() {
+        if (!open.isEmpty() && !open.get(open.size() - 1).awaitsWaiter) {
+            return null; // A search at each arrival and each return would stall a split with thousands of waiting
+                         // parts.
+        }
         for (ReentryTurn turn : waiting) {
             if (admit(turn)) {
                 waiting.remove(turn);
