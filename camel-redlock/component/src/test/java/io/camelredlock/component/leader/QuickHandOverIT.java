@@ -91,6 +91,26 @@ final class QuickHandOverIT {
                 .isGreaterThanOrEqualTo(SECOND);
     }
 
+    /** The successor's release erases the record of the unreleased grant, so the third member cannot know of it. */
+    @Test
+    void aSuccessorThatStepsDownAtOnceDoesNotShortenIt() throws Exception {
+        RedisNodes nodes = start(1);
+        TestMember a = member(nodes, "a").withShortTtl().start();
+        nextStart();
+        TestMember b = member(nodes, "b").withShortTtl().start();
+        TestMember c = member(nodes, "c").withShortTtl().start();
+        c.peek("orders").setDisabled(true);
+
+        Duration idle = fromElectionToStart(b, () -> {
+            Internals.electionOf(a.peek("orders")).abandon();
+            await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE).until(() -> b.service.isLeader("orders"));
+            c.peek("orders").setDisabled(false);
+            b.peek("orders").setDisabled(true);
+        });
+
+        assertThat(idle).isGreaterThanOrEqualTo(SECOND);
+    }
+
     @Test
     void aLeaderAfterATakeoverWaitKeepsIt() throws Exception {
         RedisNodes nodes = start(1);
@@ -174,9 +194,10 @@ final class QuickHandOverIT {
         }
     }
 
-    /** Counts from the last moment at which the member was seen not to lead, so a busy machine can only lengthen the result. */
+    /** Counts from the last moment before the member was seen to have been elected, so a busy machine can only lengthen the result. */
     private Duration fromElectionToStart(TestMember member, ThrowingRunnable<Exception> cause) throws Exception {
-        long[] followed = {System.nanoTime()};
+        long began = System.nanoTime();
+        long[] followed = {began};
         Thread acting = new Thread(() -> {
             try {
                 cause.run();
@@ -184,10 +205,13 @@ final class QuickHandOverIT {
                 throw new AssertionError(failed);
             }
         });
+        boolean[] hasLed = {false};
         acting.start();
         await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE).until(() -> {
             long now = System.nanoTime();
-            followed[0] = member.service.isLeader("orders") ? followed[0] : now;
+            boolean leads = member.service.isLeader("orders");
+            followed[0] = leads || hasLed[0] ? followed[0] : now;
+            hasLed[0] |= leads && followed[0] != began;
             return !starts.isEmpty();
         });
         acting.join();
