@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
+import org.junit.jupiter.api.Test;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,16 +52,42 @@ final class OptionalLibrariesIT {
         }
     }
 
+    @EnableAutoConfiguration
+    public static class WithoutAnnotations {
+
+        public static void main(String[] arguments) {
+            new SpringApplicationBuilder(WithoutAnnotations.class)
+                    .web(WebApplicationType.NONE)
+                    .run(arguments)
+                    .close();
+            System.out.println("stopped");
+        }
+    }
+
+    @Test
+    void anApplicationWithoutTheAnnotationStartsWithoutSpringTx() {
+        String libraries = "spring-(tx|jdbc|orm|data|jms|kafka|messaging)|hibernate|Hikari|camel-(sql|jms|jpa|jta)";
+
+        assertThat(runWithout(libraries, WithoutAnnotations.class)).contains("stopped");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"hibernate", "hibernate|spring-orm|spring-jdbc|jakarta.persistence|jakarta.transaction"})
     void aCallNeedsNoneOf(String libraries) {
+        assertThat(runWithout(libraries, Application.class))
+                .anyMatch(line -> line.startsWith("committed"))
+                .noneMatch(line -> line.contains("@WithLock"));
+    }
+
+    /** Returns the application's output. */
+    private static List<String> runWithout(String libraries, Class<?> application) {
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(jar -> !new File(jar).getName().matches("(" + libraries + ").*"))
                 .collect(Collectors.joining(File.pathSeparator));
         assertThat(classPath).isNotEqualTo(System.getProperty("java.class.path"));
         List<String> log = new CopyOnWriteArrayList<>();
         try (RedisNodes nodes = RedisNodes.start(1);
-                JvmProcess jvm = JvmProcess.of(Application.class)
+                JvmProcess jvm = JvmProcess.of(application)
                         .classPath(classPath)
                         .arguments("--camel.cluster.redlock.nodes=" + nodes.addresses())
                         .onLine(log::add)
@@ -68,6 +95,6 @@ final class OptionalLibrariesIT {
                         .start()) {
             assertThat(jvm.awaitExit(PATIENCE.multipliedBy(2))).as("%s", log).hasValue(0);
         }
-        assertThat(log).anyMatch(line -> line.startsWith("committed")).noneMatch(line -> line.contains("@WithLock"));
+        return log;
     }
 }

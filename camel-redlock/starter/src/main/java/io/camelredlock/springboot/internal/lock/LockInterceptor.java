@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
+import org.springframework.core.NestedRuntimeException;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
@@ -67,9 +68,13 @@ final class LockInterceptor implements MethodInterceptor {
         try (CallWarnings.Watch watch = warnings.watch(method, engine, request)) {
             ((ProxyMethodInvocation) call).setUserAttribute(WATCH, watch);
             return lockAndRun(call, method, engine, request, watch);
-        } catch (DataAccessException | TransactionException failure) {
-            // Hibernate and Spring wrap a loss that the check after the flush has found.
-            throw failure.getRootCause() instanceof LeaseLostException lost ? lost : failure;
+        } catch (NestedRuntimeException failure) {
+            // Hibernate and Spring wrap a loss that the check after the flush has found. A catch clause for the two types
+            // would fail the start of an application that excludes spring-tx.
+            throw failure.getRootCause() instanceof LeaseLostException lost
+                            && (failure instanceof DataAccessException || failure instanceof TransactionException)
+                    ? lost
+                    : failure;
         }
     }
 

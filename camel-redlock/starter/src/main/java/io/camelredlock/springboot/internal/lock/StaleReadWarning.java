@@ -76,7 +76,7 @@ final class StaleReadWarning {
             LockedMethod method, Lease lease, List<ThreadDatabaseResources.Entity> entities, boolean isRepeatable) {
         CallersTransaction transaction = new CallersTransaction(() -> loadsBefore.remove(lease));
         if (LocksOfCall.isInTransaction()) {
-            TransactionSynchronizationManager.registerSynchronization(transaction);
+            transaction.register();
             loadsBefore.put(
                     lease,
                     entities.stream().map(ThreadDatabaseResources.Entity::load).collect(Collectors.toSet()));
@@ -108,6 +108,11 @@ final class StaleReadWarning {
 
         CallersTransaction(Runnable forget) {
             this.forget = forget;
+        }
+
+        /** In the outer class, this call would load a type of spring-tx at the start, and an application may exclude that jar. */
+        void register() {
+            TransactionSynchronizationManager.registerSynchronization(this);
         }
 
         @Override
