@@ -336,6 +336,24 @@ final class TurnsIT extends OneLockContext {
         assertThat(sender).isNotDone();
     }
 
+    @Test
+    void aParallelOnCompletionReentersTheLockThatItHasTaken() throws Exception {
+        startRoutes(r -> r.from("direct:start")
+                .onCompletion()
+                .parallelProcessing()
+                .to(step)
+                .process(this::note)
+                .to("redlock:" + name + "?operation=tryAcquire")
+                .process(use((lease, signal) -> leases.add(lease)))
+                .end()
+                .log("done"));
+
+        sendOneWay();
+
+        await().atMost(PATIENCE).until(() -> leases.size() == 2);
+        locks.awaitFree(name);
+    }
+
     private Exchange sendOneWay() {
         return locks.template().send("direct:start", exchange -> {});
     }

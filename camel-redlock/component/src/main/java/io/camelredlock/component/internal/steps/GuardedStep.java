@@ -154,7 +154,8 @@ final class GuardedStep extends StepWrapper {
             after.done(true);
             return true;
         }
-        if (isNearLocks && isSentAway) {
+        // A copy that has taken a lock before it was cut off must not be cut off from that lock.
+        if (isNearLocks && isSentAway && !ExchangeLocks.hasOwn(exchange)) {
             StepInProgress.cutOff(exchange);
         }
         return isNearLocks ? StepInProgress.run(kind, exchange, admitted, body) : run(exchange, admitted);

@@ -77,6 +77,13 @@ public final class ExchangeLocks extends OrderedCompletion
         return SEEN.getOrDefault(exchange, List.of());
     }
 
+    /** Whether this very exchange, and not only its original, has entered a lock that is still held. */
+    public static boolean hasOwn(Exchange exchange) {
+        return seenBy(exchange).stream()
+                .anyMatch(level -> level.exchangeId.equals(exchange.getExchangeId())
+                        && !level.held.newestOpen().isEmpty());
+    }
+
     /** Gives a new lock to the exchange. */
     public static void add(ExchangeLock lock, Exchange exchange) {
         LockEntry entry = LockEntry.of(exchange);

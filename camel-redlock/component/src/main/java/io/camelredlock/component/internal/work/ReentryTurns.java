@@ -196,8 +196,8 @@ public final class ReentryTurns {
 
     private synchronized @Nullable ReentryTurn takeNext() {
         if (!open.isEmpty() && !open.get(open.size() - 1).awaitsWaiter) {
-            return null; // A search at each arrival and each return would stall a split with thousands of waiting
-                         // parts.
+            // A search at each arrival and each return would stall a split with thousands of waiting parts.
+            return null;
         }
         for (ReentryTurn turn : waiting) {
             if (admit(turn)) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import org.springframework.core.NestedRuntimeException;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
@@ -27,6 +26,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.NestedRuntimeException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
 
@@ -69,7 +69,8 @@ final class LockInterceptor implements MethodInterceptor {
             ((ProxyMethodInvocation) call).setUserAttribute(WATCH, watch);
             return lockAndRun(call, method, engine, request, watch);
         } catch (NestedRuntimeException failure) {
-            // Hibernate and Spring wrap a loss that the check after the flush has found. A catch clause for the two types
+            // Hibernate and Spring wrap a loss that the check after the flush has found. A catch clause for the two
+            // types
             // would fail the start of an application that excludes spring-tx.
             throw failure.getRootCause() instanceof LeaseLostException lost
                             && (failure instanceof DataAccessException || failure instanceof TransactionException)
