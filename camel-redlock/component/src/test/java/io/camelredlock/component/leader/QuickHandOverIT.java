@@ -100,15 +100,14 @@ final class QuickHandOverIT {
         TestMember b = member(nodes, "b").withShortTtl().start();
         TestMember c = member(nodes, "c").withShortTtl().start();
         c.peek("orders").setDisabled(true);
+        long[] followed = {System.nanoTime()};
 
-        Duration idle = fromElectionToStart(b, () -> {
-            Internals.electionOf(a.peek("orders")).abandon();
-            await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE).until(() -> b.service.isLeader("orders"));
-            c.peek("orders").setDisabled(false);
-            b.peek("orders").setDisabled(true);
-        });
+        Internals.electionOf(a.peek("orders")).abandon();
+        await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE).until(() -> leadsOrNote(b, followed));
+        c.peek("orders").setDisabled(false);
+        b.peek("orders").setDisabled(true);
 
-        assertThat(idle).isGreaterThanOrEqualTo(SECOND);
+        assertThat(Duration.ofNanos(nextStart() - followed[0])).isGreaterThanOrEqualTo(SECOND);
     }
 
     @Test
@@ -194,10 +193,9 @@ final class QuickHandOverIT {
         }
     }
 
-    /** Counts from the last moment before the member was seen to have been elected, so a busy machine can only lengthen the result. */
+    /** Counts from the last moment at which the member was seen not to lead, so a busy machine can only lengthen the result. */
     private Duration fromElectionToStart(TestMember member, ThrowingRunnable<Exception> cause) throws Exception {
-        long began = System.nanoTime();
-        long[] followed = {began};
+        long[] followed = {System.nanoTime()};
         Thread acting = new Thread(() -> {
             try {
                 cause.run();
@@ -205,17 +203,21 @@ final class QuickHandOverIT {
                 throw new AssertionError(failed);
             }
         });
-        boolean[] hasLed = {false};
         acting.start();
         await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE).until(() -> {
-            long now = System.nanoTime();
-            boolean leads = member.service.isLeader("orders");
-            followed[0] = leads || hasLed[0] ? followed[0] : now;
-            hasLed[0] |= leads && followed[0] != began;
+            leadsOrNote(member, followed);
             return !starts.isEmpty();
         });
         acting.join();
         return Duration.ofNanos(nextStart() - followed[0]);
+    }
+
+    /** Returns whether the member leads. If it does not, the array gets the present time. */
+    private static boolean leadsOrNote(TestMember member, long[] followed) {
+        long now = System.nanoTime();
+        boolean leads = member.service.isLeader("orders");
+        followed[0] = leads ? followed[0] : now;
+        return leads;
     }
 
     private long nextStart() throws InterruptedException {
