@@ -208,6 +208,7 @@ final class GuardedStep extends StepWrapper {
                 restore(saved, exchange);
             }
             ExchangeLocks.restore(exchange, locks);
+            // An iterator or a lambda would be allocated after every step; StepCostIT counts those bytes.
             for (int i = 0; i < owned.size(); i++) {
                 owned.get(i).afterStep(exchange);
             }

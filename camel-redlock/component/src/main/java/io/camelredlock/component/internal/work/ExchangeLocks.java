@@ -192,6 +192,7 @@ public final class ExchangeLocks extends OrderedCompletion
     /** Shows the exchange again the locks that it saw before a step. A pollEnrich replaces them with those of a stranger. */
     public static void restore(Exchange exchange, List<ExchangeLocks> before) {
         List<ExchangeLocks> after = seenBy(exchange);
+        // The list is usually the same, and then equals spares the iterator that containsAll allocates.
         if ((after.equals(before) || after.containsAll(before)) && !wereCleared(exchange)) {
             return;
         }

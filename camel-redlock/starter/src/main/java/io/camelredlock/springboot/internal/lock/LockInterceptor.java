@@ -69,9 +69,8 @@ final class LockInterceptor implements MethodInterceptor {
             ((ProxyMethodInvocation) call).setUserAttribute(WATCH, watch);
             return lockAndRun(call, method, engine, request, watch);
         } catch (NestedRuntimeException failure) {
-            // Hibernate and Spring wrap a loss that the check after the flush has found. A catch clause for the two
-            // types
-            // would fail the start of an application that excludes spring-tx.
+            // Hibernate and Spring wrap a loss that the check after the flush has found.
+            // A catch clause for the two types would fail the start of an application that excludes spring-tx.
             throw failure.getRootCause() instanceof LeaseLostException lost
                             && (failure instanceof DataAccessException || failure instanceof TransactionException)
                     ? lost
