@@ -336,17 +336,26 @@ final class TurnsIT extends OneLockContext {
         assertThat(sender).isNotDone();
     }
 
-    @Test
-    void aParallelOnCompletionReentersTheLockThatItHasTaken() throws Exception {
-        startRoutes(r -> r.from("direct:start")
-                .onCompletion()
-                .parallelProcessing()
-                .to(step)
-                .process(this::note)
-                .to("redlock:" + name + "?operation=tryAcquire")
-                .process(use((lease, signal) -> leases.add(lease)))
-                .end()
-                .log("done"));
+    @ParameterizedTest
+    @ValueSource(strings = {"step", "second step", "enrich", "recipientList"})
+    void aParallelOnCompletionReentersTheLockThatItHasTaken(String taker) throws Exception {
+        startRoutes(r -> {
+            ProcessorDefinition<?> copy = r.from("direct:start").onCompletion().parallelProcessing();
+            switch (taker) {
+                case "second step" ->
+                    copy.to(step).to(step + "&operation=release").to(step);
+                case "enrich" -> copy.enrich("direct:lock", null, false, true);
+                case "recipientList" ->
+                    copy.recipientList(r.constant("direct:lock")).shareUnitOfWork();
+                default -> copy.to(step);
+            }
+            copy.process(this::note)
+                    .to("redlock:" + name + "?operation=tryAcquire")
+                    .process(use((lease, signal) -> leases.add(lease)))
+                    .end()
+                    .log("done");
+            r.from("direct:lock").to(step);
+        });
 
         sendOneWay();
 

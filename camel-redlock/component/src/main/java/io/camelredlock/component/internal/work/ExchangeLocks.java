@@ -77,11 +77,13 @@ public final class ExchangeLocks extends OrderedCompletion
         return SEEN.getOrDefault(exchange, List.of());
     }
 
-    /** Whether this very exchange, and not only its original, has entered a lock that is still held. */
+    /**
+     * Whether this very exchange, or a copy in its unit of work, has entered a lock. An ended lock counts too, because the next one
+     * joins the same set and gets the same holder.
+     */
     public static boolean hasOwn(Exchange exchange) {
         return seenBy(exchange).stream()
-                .anyMatch(level -> level.exchangeId.equals(exchange.getExchangeId())
-                        && !level.held.newestOpen().isEmpty());
+                .anyMatch(level -> level.exchangeId.equals(exchange.getExchangeId()) || level.isOwnedBy(exchange));
     }
 
     /** Gives a new lock to the exchange. */
