@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
@@ -361,6 +362,45 @@ final class TurnsIT extends OneLockContext {
 
         await().atMost(PATIENCE).until(() -> leases.size() == 2);
         locks.awaitFree(name);
+    }
+
+    @Test
+    void anEntrantFromTheQueueLetsInItsCopyThatHasQueuedBehindIt() throws Exception {
+        CompletableFuture<Thread> second = new CompletableFuture<>();
+        CompletableFuture<Thread> copy = new CompletableFuture<>();
+        startRoutes(r -> {
+            r.from("direct:start")
+                    .to(step)
+                    .multicast()
+                    .parallelProcessing()
+                    .shareUnitOfWork()
+                    .to("direct:first", "direct:second");
+            r.from("direct:first").process(use((lease, signal) -> {
+                entered.countDown();
+                awaitQueued(copy);
+                return true;
+            }));
+            r.from("direct:second").process(exchange -> {
+                entered.await();
+                Future<Exchange> reply = locks.template().asyncSend("direct:copy", exchange.copy());
+                second.complete(Thread.currentThread());
+                use((lease, signal) -> reply.get().isFailed()).process(exchange);
+            });
+            r.from("direct:copy")
+                    .process(exchange -> awaitQueued(second))
+                    .process(exchange -> copy.complete(Thread.currentThread()))
+                    .to(step + "&synchronous=true")
+                    .process(this::note);
+        });
+
+        assertThat(sendOneWay().getException()).isNull();
+
+        assertThat(leases).hasSize(1);
+        locks.awaitFree(name);
+    }
+
+    private static void awaitQueued(CompletableFuture<Thread> asking) {
+        await().atMost(PATIENCE).until(() -> asking.get().getState() == Thread.State.TIMED_WAITING);
     }
 
     private Exchange sendOneWay() {

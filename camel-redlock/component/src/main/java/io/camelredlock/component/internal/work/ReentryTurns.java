@@ -6,8 +6,10 @@ import io.camelredlock.component.internal.transaction.OrderedCompletion;
 import io.camelredlock.core.Lease;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +47,10 @@ public final class ReentryTurns {
 
     @GuardedBy("this")
     private final Set<ReentryTurn> waiting = new LinkedHashSet<>();
+
+    /** Lets a copy find its waiting original without a search of all waiters. */
+    @GuardedBy("this")
+    private final Map<String, ReentryTurn> waitingByExchange = new HashMap<>();
 
     @GuardedBy("this")
     private boolean closed;
@@ -111,11 +117,30 @@ public final class ReentryTurns {
                 turn.tell(!closed); // Nobody listens yet.
                 return turn;
             }
-            waiting.add(turn);
-            open.forEach(inside -> inside.awaitsWaiter |= inside.waitsFor(turn));
+            enqueue(turn);
         }
         wakeAtChanges();
         return turn;
+    }
+
+    /** Also marks the turns that wait for this one. That of an original may itself be waiting, and open before this one. */
+    @GuardedBy("this")
+    private void enqueue(ReentryTurn turn) {
+        open.forEach(inside -> inside.awaitsWaiter |= inside.waitsFor(turn));
+        for (StepInProgress step : turn.entrant.origins()) {
+            ReentryTurn original = waitingByExchange.get(step.exchangeId());
+            if (original != null) {
+                original.awaitsWaiter |= original.waitsFor(turn);
+            }
+        }
+        waiting.add(turn);
+        waitingByExchange.put(turn.entrant.exchangeId(), turn);
+    }
+
+    @GuardedBy("this")
+    private boolean dequeue(ReentryTurn turn) {
+        waitingByExchange.remove(turn.entrant.exchangeId(), turn);
+        return waiting.remove(turn);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // Each waiter has a timeout.
@@ -188,8 +213,8 @@ public final class ReentryTurns {
 
     private void admitNext() {
         closeIfEnded();
-        ReentryTurn next = takeNext();
-        if (next != null) {
+        // An admitted entrant may wait for a copy that stands behind it in the queue.
+        for (ReentryTurn next = takeNext(); next != null; next = takeNext()) {
             next.tell(true);
         }
     }
@@ -201,7 +226,7 @@ public final class ReentryTurns {
         }
         for (ReentryTurn turn : waiting) {
             if (admit(turn)) {
-                waiting.remove(turn);
+                dequeue(turn);
                 return turn;
             }
         }
@@ -234,7 +259,7 @@ public final class ReentryTurns {
     public void cancel(ReentryTurn turn) {
         ReentryTurn stay;
         synchronized (this) {
-            stay = waiting.remove(turn) ? null : turn.stay;
+            stay = dequeue(turn) ? null : turn.stay;
         }
         if (stay != null) {
             leave(stay);
@@ -339,6 +364,7 @@ public final class ReentryTurns {
             closed = true;
             turnedAway = List.copyOf(waiting);
             waiting.clear();
+            waitingByExchange.clear();
             holders.clear();
         }
         turnedAway.forEach(turn -> turn.tell(false));
