@@ -12,6 +12,7 @@ import io.camelredlock.testkit.RedisNodes;
 import jakarta.annotation.PreDestroy;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -61,13 +62,17 @@ final class DestructionOrderIT {
         }
     }
 
+    @BeforeEach
+    void registerTheStarter() {
+        spring.register(
+                ClassUtils.resolveClassName("io.camelredlock.springboot.GracefulStopAutoConfiguration", null),
+                ClassUtils.resolveClassName(
+                        "io.camelredlock.springboot.internal.lock.WithLockAutoConfiguration", null));
+    }
+
     @Test
     void onlyTheEngineAndWhatItNeedsChangeTheirPlace() {
         try (RedisNodes nodes = RedisNodes.start(1)) {
-            spring.register(
-                    ClassUtils.resolveClassName("io.camelredlock.springboot.GracefulStopAutoConfiguration", null),
-                    ClassUtils.resolveClassName(
-                            "io.camelredlock.springboot.internal.lock.WithLockAutoConfiguration", null));
             spring.registerBean("first", Closing.class, () -> new Closing(() -> destroyed.add("first")));
             spring.registerBean("mails", Workers.class, () -> new Workers(this::sendLastMail));
             spring.registerBean("template", Plain.class, Plain::new);
@@ -75,12 +80,7 @@ final class DestructionOrderIT {
             spring.registerBean("secrets", Closing.class, () -> new Closing(() -> destroyed.add("secrets")));
             spring.registerBean("orders", Workers.class, () -> new Workers(() -> destroyed.add("orders")));
             spring.registerBean("reader", Closing.class, () -> new Closing(() -> destroyed.add("reader")));
-            spring.registerBean(
-                    "engine",
-                    Redlock.class,
-                    () -> JedisRedlock.connect(
-                            JedisOptions.builder().nodes(nodes.addresses()).build(), RedlockOptions.defaults()),
-                    engine -> engine.setDependsOn("secrets"));
+            registerEngine("engine", nodes, "secrets");
             spring.refresh();
             Board.soon().until(spring.getBean(Redlock.class)::hasQuorum);
 
@@ -88,6 +88,39 @@ final class DestructionOrderIT {
         }
 
         assertThat(destroyed).containsExactly("reader", "orders", "buffer", "mails", "secrets", "first");
+    }
+
+    @Test
+    void eachOfTwoEnginesClosesBeforeWhatItNeeds() {
+        try (RedisNodes nodes = RedisNodes.start(1)) {
+            spring.registerBean("mails", Workers.class, () -> new Workers(() -> destroyed.add("mails")));
+            for (String engine : List.of("older", "newer")) {
+                spring.registerBean(engine + "Client", Closing.class, () -> new Closing(() -> noteLeases(engine)));
+                registerEngine(engine, nodes, engine + "Client");
+            }
+            spring.refresh();
+            spring.getBeansOfType(Redlock.class).forEach((name, engine) -> {
+                Board.soon().until(engine::hasQuorum);
+                assertThat(engine.tryAcquire(name)).isPresent();
+            });
+
+            spring.close();
+        }
+
+        assertThat(destroyed).containsExactly("mails", "newer holds 0", "older holds 0");
+    }
+
+    private void noteLeases(String engine) {
+        destroyed.add(engine + " holds " + spring.getBean(engine, Redlock.class).leases());
+    }
+
+    private void registerEngine(String name, RedisNodes nodes, String needed) {
+        spring.registerBean(
+                name,
+                Redlock.class,
+                () -> JedisRedlock.connect(
+                        JedisOptions.builder().nodes(nodes.addresses()).build(), RedlockOptions.defaults()),
+                engine -> engine.setDependsOn(needed));
     }
 
     /** The last work still gets its lock, and still finds a bean that has nothing to destroy. */

@@ -61,18 +61,18 @@ record EngineBeanPostProcessor(ConfigurableListableBeanFactory beans, Environmen
     }
 
     /**
-     * Returns Spring's executors and the beans that Spring would destroy before them, in Spring's order, without those that the
+     * Returns Spring's executors and the beans that Spring would destroy before them, in Spring's order, without those that an
      * engine depends on. Spring may let an executor's queued tasks finish when it destroys it, so the engine must outlast them.
      * The order matters, because a bean or another executor may hand its last work to an executor.
      */
     private List<String> beansToOutlast(String engine) {
+        Set<String> needed = neededByEngines(engine);
         List<String> executors = Stream.of(beans.getBeanNamesForType(TaskExecutor.class, false, false))
-                .filter(executor -> !isNeededBy(engine, executor, new HashSet<>()))
+                .filter(executor -> !needed.contains(executor))
                 .toList();
         List<String> names = Stream.of(beans.getSingletonNames())
                 .dropWhile(name -> !executors.contains(name))
-                .filter(name -> executors.contains(name)
-                        || (hasDestroyMethod(name) && !isNeededBy(engine, name, new HashSet<>())))
+                .filter(name -> executors.contains(name) || (!needed.contains(name) && hasDestroyMethod(name)))
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.reverse(names);
         return names;
@@ -89,11 +89,26 @@ record EngineBeanPostProcessor(ConfigurableListableBeanFactory beans, Environmen
                         || new UnproxiedMethods(bean.getClass(), definition).hasUnannotatedDestroyMethod());
     }
 
-    private boolean isNeededBy(String bean, String needed, Set<String> seen) {
-        return bean.equals(needed)
-                || (seen.add(bean)
-                        && Stream.of(beans.getDependenciesForBean(bean))
-                                .anyMatch(next -> isNeededBy(next, needed, seen)));
+    /**
+     * Returns the engines and all that they depend on. If this engine destroyed what another one needs, Spring would stop the other
+     * one first, and that one would destroy what this one needs.
+     */
+    private Set<String> neededByEngines(String engine) {
+        Set<String> needed = new HashSet<>();
+        addWithDependencies(engine, needed);
+        for (String name : beans.getSingletonNames()) {
+            if (beans.getSingleton(name) instanceof Redlock other
+                    && threadLocks(other, name).isPresent()) {
+                addWithDependencies(name, needed);
+            }
+        }
+        return needed;
+    }
+
+    private void addWithDependencies(String bean, Set<String> needed) {
+        if (needed.add(bean)) {
+            Stream.of(beans.getDependenciesForBean(bean)).forEach(next -> addWithDependencies(next, needed));
+        }
     }
 
     /** Returns the thread locks of the bean, if it is an engine that Spring closes. Empty for a mock too. */
