@@ -399,6 +399,38 @@ final class TurnsIT extends OneLockContext {
         locks.awaitFree(name);
     }
 
+    @Test
+    void anEntrantThatDidNotQueueLetsInItsCopyThatHasQueuedBeforeIt() throws Exception {
+        CompletableFuture<Thread> copy = new CompletableFuture<>();
+        CompletableFuture<Future<Exchange>> reply = new CompletableFuture<>();
+        startRoutes(r -> {
+            r.from("direct:start")
+                    .to(step)
+                    .multicast()
+                    .parallelProcessing()
+                    .shareUnitOfWork()
+                    .to("direct:part");
+            r.from("direct:part")
+                    .process(exchange -> use((lease, signal) -> {
+                                reply.complete(locks.template().asyncSend("direct:copy", exchange.copy()));
+                                awaitQueued(copy);
+                                return locks.template()
+                                        .send("direct:collect", exchange)
+                                        .isFailed();
+                            })
+                            .process(exchange));
+            r.from("direct:copy")
+                    .process(exchange -> copy.complete(Thread.currentThread()))
+                    .process(use((lease, signal) -> leases.add(lease)));
+            r.from("direct:collect").to(step).process(exchange -> reply.get().get());
+        });
+
+        assertThat(sendOneWay().getException()).isNull();
+
+        assertThat(leases).hasSize(1);
+        locks.awaitFree(name);
+    }
+
     private static void awaitQueued(CompletableFuture<Thread> asking) {
         await().atMost(PATIENCE).until(() -> asking.get().getState() == Thread.State.TIMED_WAITING);
     }

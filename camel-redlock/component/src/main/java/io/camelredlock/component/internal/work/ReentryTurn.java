@@ -32,7 +32,7 @@ public final class ReentryTurn {
     /** The steps in which the holder of the lock waits for the exchange that asks. */
     List<StepInProgress> awaiting = List.of();
 
-    /** Whether an entrant that this one waits for has had to queue. Nobody else can enter before this turn ends. */
+    /** Whether this turn may be waiting for an entrant in the queue. Nobody else can enter before this turn ends. */
     boolean awaitsWaiter;
 
     ReentryTurn(ExchangeLineage entrant, boolean isCall) {

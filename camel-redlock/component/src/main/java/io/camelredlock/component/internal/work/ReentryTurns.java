@@ -48,9 +48,9 @@ public final class ReentryTurns {
     @GuardedBy("this")
     private final Set<ReentryTurn> waiting = new LinkedHashSet<>();
 
-    /** Lets a copy find its waiting original without a search of all waiters. */
+    /** How many copies of an exchange are waiting, by its id. A turn that opens need not search all waiters for them. */
     @GuardedBy("this")
-    private final Map<String, ReentryTurn> waitingByExchange = new HashMap<>();
+    private final Map<String, Integer> waitingCopies = new HashMap<>();
 
     @GuardedBy("this")
     private boolean closed;
@@ -115,32 +115,34 @@ public final class ReentryTurns {
         synchronized (this) {
             if (closed || admit(turn)) {
                 turn.tell(!closed); // Nobody listens yet.
-                return turn;
+                if (!turn.awaitsWaiter) {
+                    return turn;
+                }
+            } else {
+                enqueue(turn);
             }
-            enqueue(turn);
         }
         wakeAtChanges();
         return turn;
     }
 
-    /** Also marks the turns that wait for this one. That of an original may itself be waiting, and open before this one. */
     @GuardedBy("this")
     private void enqueue(ReentryTurn turn) {
-        open.forEach(inside -> inside.awaitsWaiter |= inside.waitsFor(turn));
-        for (StepInProgress step : turn.entrant.origins()) {
-            ReentryTurn original = waitingByExchange.get(step.exchangeId());
-            if (original != null) {
-                original.awaitsWaiter |= original.waitsFor(turn);
-            }
-        }
         waiting.add(turn);
-        waitingByExchange.put(turn.entrant.exchangeId(), turn);
+        open.forEach(inside -> inside.awaitsWaiter |= inside.waitsFor(turn));
+        turn.entrant.origins().forEach(step -> waitingCopies.merge(step.exchangeId(), 1, Integer::sum));
     }
 
+    /** Returns false if the turn was not waiting. */
     @GuardedBy("this")
     private boolean dequeue(ReentryTurn turn) {
-        waitingByExchange.remove(turn.entrant.exchangeId(), turn);
-        return waiting.remove(turn);
+        if (!waiting.remove(turn)) {
+            return false;
+        }
+        for (StepInProgress step : turn.entrant.origins()) {
+            waitingCopies.computeIfPresent(step.exchangeId(), (id, count) -> count == 1 ? null : count - 1);
+        }
+        return true;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // Each waiter has a timeout.
@@ -208,6 +210,7 @@ public final class ReentryTurns {
         }
         turn.stay = turn;
         turn.entries = 1;
+        turn.awaitsWaiter = waitingCopies.containsKey(turn.entrant.exchangeId());
         open.add(turn);
     }
 
@@ -364,7 +367,7 @@ public final class ReentryTurns {
             closed = true;
             turnedAway = List.copyOf(waiting);
             waiting.clear();
-            waitingByExchange.clear();
+            waitingCopies.clear();
             holders.clear();
         }
         turnedAway.forEach(turn -> turn.tell(false));
