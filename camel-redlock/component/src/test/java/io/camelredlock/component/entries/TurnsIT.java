@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.Exchange;
@@ -428,6 +429,30 @@ final class TurnsIT extends OneLockContext {
         assertThat(sendOneWay().getException()).isNull();
 
         assertThat(leases).hasSize(1);
+        locks.awaitFree(name);
+    }
+
+    @Test
+    void aCallKeepsOutACopyThatHasQueuedOnItsThreadBeforeIt() throws Exception {
+        ExecutorService pool = locks.context.getExecutorServiceManager().newSingleThreadExecutor(this, "pool");
+        startRoutes(r -> {
+            r.from("direct:start")
+                    .to(step + "&scope=manual")
+                    .wireTap("direct:copy")
+                    .executorService(pool)
+                    .end()
+                    .threads()
+                    .executorService(pool)
+                    .process(use((lease, signal) -> entered.await(500, TimeUnit.MILLISECONDS)))
+                    .to(step + "&operation=release");
+            r.from("direct:copy").to(step).process(exchange -> entered.countDown());
+        });
+
+        assertThat(sendOneWay().getMessage().getBody())
+                .as("the copy has entered during the call")
+                .isEqualTo(false);
+
+        assertThat(entered.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         locks.awaitFree(name);
     }
 

@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.work;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReentryTurn {
 
+    private static final AtomicLong REQUESTS = new AtomicLong();
+
+    private final long arrival = REQUESTS.incrementAndGet();
     private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
     private final CompletableFuture<?> deserted = new CompletableFuture<>();
 
@@ -66,7 +70,10 @@ public final class ReentryTurn {
     boolean waitsFor(ReentryTurn other) {
         ExchangeLineage inner = other.entrant;
         if (isCall) {
-            return entrant.thread().equals(inner.thread()) || (!other.isCall && inner.isWithin(entrant));
+            // A step frees its thread while it waits, so one that has asked there before the call is no part of the
+            // call.
+            boolean isNested = entrant.thread().equals(inner.thread()) && other.arrival > arrival;
+            return isNested || (!other.isCall && inner.isWithin(entrant));
         }
         // Sequential parts that share a unit of work have no end of their own, so they inherit each other's turn.
         return inner.isWithin(entrant)
