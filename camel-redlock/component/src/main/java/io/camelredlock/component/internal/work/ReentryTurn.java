@@ -70,8 +70,7 @@ public final class ReentryTurn {
     boolean waitsFor(ReentryTurn other) {
         ExchangeLineage inner = other.entrant;
         if (isCall) {
-            // A step frees its thread while it waits, so one that has asked there before the call is no part of the
-            // call.
+            // A step frees its thread while it waits, so one that asked there before the call is not nested in it.
             boolean isNested = entrant.thread().equals(inner.thread()) && other.arrival > arrival;
             return isNested || (!other.isCall && inner.isWithin(entrant));
         }
