@@ -370,12 +370,7 @@ final class TurnsIT extends OneLockContext {
         CompletableFuture<Thread> second = new CompletableFuture<>();
         CompletableFuture<Thread> copy = new CompletableFuture<>();
         startRoutes(r -> {
-            r.from("direct:start")
-                    .to(step)
-                    .multicast()
-                    .parallelProcessing()
-                    .shareUnitOfWork()
-                    .to("direct:first", "direct:second");
+            lockAndMulticast(r, "direct:first", "direct:second");
             r.from("direct:first").process(use((lease, signal) -> {
                 entered.countDown();
                 awaitQueued(copy);
@@ -405,12 +400,7 @@ final class TurnsIT extends OneLockContext {
         CompletableFuture<Thread> copy = new CompletableFuture<>();
         CompletableFuture<Future<Exchange>> reply = new CompletableFuture<>();
         startRoutes(r -> {
-            r.from("direct:start")
-                    .to(step)
-                    .multicast()
-                    .parallelProcessing()
-                    .shareUnitOfWork()
-                    .to("direct:part");
+            lockAndMulticast(r, "direct:part");
             r.from("direct:part")
                     .process(exchange -> use((lease, signal) -> {
                                 reply.complete(locks.template().asyncSend("direct:copy", exchange.copy()));
@@ -454,6 +444,16 @@ final class TurnsIT extends OneLockContext {
 
         assertThat(entered.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         locks.awaitFree(name);
+    }
+
+    /** The parallel parts share the holder's unit of work, so they re-enter its lock in turns. */
+    private void lockAndMulticast(RouteBuilder r, String... parts) {
+        r.from("direct:start")
+                .to(step)
+                .multicast()
+                .parallelProcessing()
+                .shareUnitOfWork()
+                .to(parts);
     }
 
     private static void awaitQueued(CompletableFuture<Thread> asking) {
