@@ -22,7 +22,7 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>camel-redlock-starter</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.camel.springboot</groupId>
@@ -32,7 +32,7 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>redlock-testkit</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -37,7 +37,7 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>camel-redlock</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.camel.quarkus</groupId>
@@ -72,7 +72,7 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>redlock-testkit</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
