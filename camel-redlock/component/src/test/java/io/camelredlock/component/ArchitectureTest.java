@@ -56,6 +56,7 @@ final class ArchitectureTest {
                     "outline",
                     "balance",
                     "monitor",
+                    "drain",
                     "leader",
                     "transaction",
                     "work",

@@ -11,7 +11,7 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.fixture.TwoMembers;
-import io.camelredlock.component.internal.leader.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.camel.builder.AdviceWith;

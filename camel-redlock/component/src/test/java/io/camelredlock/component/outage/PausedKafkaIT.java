@@ -10,7 +10,7 @@ import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
-import io.camelredlock.component.internal.leader.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.core.Lease;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Path;

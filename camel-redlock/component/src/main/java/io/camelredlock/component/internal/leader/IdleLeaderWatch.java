@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.leader;
 
+import io.camelredlock.component.internal.drain.RoutesByNamespace;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.leader.MasterConsumerRetry.LeaderTerm;

@@ -4,6 +4,8 @@ package io.camelredlock.component.internal.leader;
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.RoutesByNamespace;
 import java.util.List;
 import java.util.Objects;
 import org.apache.camel.Consumer;

@@ -6,6 +6,7 @@ import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.internal.balance.Balancer;
 import io.camelredlock.component.internal.balance.ElectionHandle;
+import io.camelredlock.component.internal.drain.RoutesByNamespace;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.monitor.NamespaceReport;

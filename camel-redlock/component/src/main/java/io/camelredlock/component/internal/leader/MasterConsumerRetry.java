@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.leader;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.RouteStopState;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -67,13 +68,13 @@ public final class MasterConsumerRetry {
             warnIfNotAttached(master);
         }
         boolean isDown = delegate == null || (delegate instanceof StatefulService consumer && consumer.isStopped());
-        if (master == null || !isDown || master.retrying || !isWanted(master)) {
+        if (master == null || !isDown || master.isRetrying() || !isWanted(master)) {
             quietSinceNanos = nowNanos;
         } else if (TimeUnit.NANOSECONDS.toMillis(nowNanos - quietSinceNanos) >= pauseMillis()) {
             quietSinceNanos = nowNanos;
             attempts++;
             long nextPause = pauseMillis();
-            master.retrying = true; // before the attempt checks the term, so that it or a new drain sees the other
+            master.setRetrying(true); // before the attempt checks the term, so that it or a new drain sees the other
             threads.execute(() -> attempt(master, delegate, nextPause));
         }
     }
@@ -122,7 +123,7 @@ public final class MasterConsumerRetry {
                     URISupport.sanitizeUri(failed.toString()));
             LOG.debug("The failed start of route {}", route.getRouteId(), failed);
         } finally {
-            master.retrying = false;
+            master.setRetrying(false);
         }
     }
 

@@ -2,6 +2,8 @@
 package io.camelredlock.component.internal.leader;
 
 import io.camelredlock.component.internal.balance.BalancerCommand;
+import io.camelredlock.component.internal.drain.DrainableWork;
+import io.camelredlock.component.internal.drain.LeadershipDrain;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

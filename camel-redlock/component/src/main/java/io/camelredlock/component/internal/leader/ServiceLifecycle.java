@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.leader;
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.internal.balance.PartitionRoutes;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import java.time.Duration;
 import java.util.List;

@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.leader;
 
+import io.camelredlock.component.internal.drain.DrainPort;
+import io.camelredlock.component.internal.drain.DrainableWork;
+import io.camelredlock.component.internal.drain.LeadershipDrain;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /** Everything that the {@link NamespaceStateMachine} and its {@link LeadershipDrain} ask of the engine and of Camel. No method blocks. */
-interface StateMachinePort {
-
-    String namespace();
+interface StateMachinePort extends DrainPort {
 
     ElectionConditions.Context context();
 
     /** Whether the engine has a term for this member, and has not been told to leave it. */
     boolean isElected();
-
-    /** Whether the lease lasts, which it also does while a term drains. */
-    boolean holdsLease();
 
     /** Competes, or continues a term whose lease has not been released yet. */
     void compete();
@@ -23,25 +21,10 @@ interface StateMachinePort {
     /** Ends the term at once, and releases its lease when the stage completes. */
     void leave(boolean observe, CompletionStage<?> drained);
 
-    /** Lets the lease expire, because work still runs. */
-    void abandon();
-
     DrainableWork work(LeadershipDrain.Reason reason);
 
     /** Records the orderly end of a term. */
     void steppedDown(LeadershipDrain.Reason reason);
-
-    void tellListeners();
-
-    /** Whether all listeners have seen all changes and have returned. */
-    boolean areListenersSettled();
-
-    Duration shutdownTimeout();
-
-    /** The longest pause between two polls of a drain. */
-    Duration pollPeriod();
-
-    long nanos();
 
     void schedule(Duration delay, Runnable task);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Leader election in Camel: the cluster service, its listeners and members, and the routes that must finish their work
- * before a leadership moves on. Start at {@code NamespaceStateMachine}.
+ * Leader election in Camel: the cluster service, its listeners and members, and the start of {@code master:} consumers.
+ * Start at {@code NamespaceStateMachine}.
  */
 @NullMarked
 package io.camelredlock.component.internal.leader;

@@ -3,7 +3,7 @@ package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
-import io.camelredlock.component.internal.leader.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;

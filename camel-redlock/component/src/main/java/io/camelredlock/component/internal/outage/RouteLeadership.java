@@ -3,7 +3,7 @@ package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
-import io.camelredlock.component.internal.leader.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.leader.ServiceSettings;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.fixture.TwoMembers;
-import io.camelredlock.component.internal.leader.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.options.CapturedLog;
 import java.util.List;
 import java.util.Map;

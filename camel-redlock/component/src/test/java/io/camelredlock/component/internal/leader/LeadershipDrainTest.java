@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.Journal;
+import io.camelredlock.component.internal.drain.DrainableRoutes;
+import io.camelredlock.component.internal.drain.LeadershipDrain;
+import io.camelredlock.component.internal.drain.RoutesByNamespace;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

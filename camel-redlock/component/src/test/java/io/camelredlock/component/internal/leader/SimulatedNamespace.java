@@ -3,6 +3,9 @@ package io.camelredlock.component.internal.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.internal.drain.DrainableWork;
+import io.camelredlock.component.internal.drain.LeadershipDrain;
+import io.camelredlock.component.internal.drain.RouteWorkSnapshot;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import java.util.Collection;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
-final class RoutesByNamespace extends LifecycleStrategySupport {
+public final class RoutesByNamespace extends LifecycleStrategySupport {
 
     private final Map<Route, List<String>> namespaces = new LinkedHashMap<>();
     private final Map<String, Set<Route>> routes = new HashMap<>();
@@ -76,7 +76,7 @@ final class RoutesByNamespace extends LifecycleStrategySupport {
      * Returns the routes of the namespace. A route whose namespace cannot be read belongs to every namespace: a
      * leadership may be kept too long, but never released too early.
      */
-    synchronized List<Route> under(String namespace) {
+    public synchronized List<Route> under(String namespace) {
         return Stream.of(namespace, RouteNamespaces.UNREADABLE)
                 .flatMap(name -> routes.getOrDefault(name, Set.of()).stream())
                 .distinct()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.engine.CoalescingTask;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
-final class DrainableRoutes implements DrainableWork {
+public final class DrainableRoutes implements DrainableWork {
 
     private final Executor threads;
     private final List<RouteWorkProbe> watched;
@@ -107,7 +107,7 @@ final class DrainableRoutes implements DrainableWork {
     @Override
     public boolean isFinished() {
         advance();
-        return masters.stream().noneMatch(master -> master.retrying)
+        return masters.stream().noneMatch(master -> master.isRetrying())
                 && inputs.stream().allMatch(input -> !input.isOpen() && input.unfinished() == 0)
                 && spared.stream().allMatch(route -> RouteWorkProbe.inflight(route) == 0);
     }

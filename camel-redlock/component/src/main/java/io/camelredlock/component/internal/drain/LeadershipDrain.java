@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.drain;
 
-import io.camelredlock.component.internal.leader.RouteWorkSnapshot.Activity;
+import io.camelredlock.component.internal.drain.RouteWorkSnapshot.Activity;
 import io.camelredlock.component.internal.monitor.SafeText;
 import java.time.Duration;
 import java.util.Collections;
@@ -14,17 +14,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The orderly end of one term: it closes the input, finishes the work, tells the listeners and releases the lease. Camel
- * has no event for the end of work, so the {@link NamespaceStateMachine} polls. It calls this class under its lock; any thread
+ * has no event for the end of work, so the {@code NamespaceStateMachine} polls. It calls this class under its lock; any thread
  * may read the phase and {@link #waitsFor}.
  *
  * <p>A look at the work asks the application's consumers and aggregation repositories, and may block. So the machine
  * calls {@link #look} without its lock, one at a time, and passes the result to {@link #accept}. Meanwhile
  * {@link #checkTime} goes on, so that a query that hangs delays neither the timeout nor the news of a lost lease.
  */
-final class LeadershipDrain {
+public final class LeadershipDrain {
 
     /** Why a term ends. */
-    enum Reason {
+    public enum Reason {
         MOVE("for balance"),
         RESIGN("because this member resigned"),
         DISABLE("because the namespace was disabled"),
@@ -32,7 +32,7 @@ final class LeadershipDrain {
         UNUSED("because its view was stopped"),
         STOP("because the context stops");
 
-        final String text;
+        public final String text;
 
         Reason(String text) {
             this.text = text;
@@ -40,7 +40,7 @@ final class LeadershipDrain {
     }
 
     /** How far a drain has come. */
-    enum Phase {
+    public enum Phase {
         /** The input is closed, and the work goes on. The listeners have not been told. */
         FINISHING,
         /** The work before a move has finished, and the member may step down. */
@@ -54,7 +54,7 @@ final class LeadershipDrain {
     }
 
     /** The result of one look at the work in the routes, and the phase of the drain in which that look began. */
-    record Look(Phase phase, boolean listenersSettled, RouteWorkSnapshot reading, boolean finished) {}
+    public record Look(Phase phase, boolean listenersSettled, RouteWorkSnapshot reading, boolean finished) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipDrain.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
@@ -72,7 +72,7 @@ final class LeadershipDrain {
     /** An aggregation repository is often a database, so a long drain looks at it only this often. */
     private static final Duration COSTLY_PERIOD = Duration.ofMillis(500);
 
-    private final StateMachinePort around;
+    private final DrainPort around;
     private final DrainableWork work;
     private final Reason reason;
     private final long startNanos;
@@ -90,7 +90,7 @@ final class LeadershipDrain {
     private long nextLookNanos;
 
     /** A drain that begins before the member has stepped down is a move. It fails no exchange: it becomes overdue. */
-    LeadershipDrain(StateMachinePort around, DrainableWork work, Reason reason, boolean steppedDown) {
+    public LeadershipDrain(DrainPort around, DrainableWork work, Reason reason, boolean steppedDown) {
         this.around = around;
         this.work = work;
         this.reason = reason;
@@ -99,22 +99,22 @@ final class LeadershipDrain {
         this.nextLookNanos = startNanos;
     }
 
-    Phase phase() {
+    public Phase phase() {
         return phase;
     }
 
     /** Completes when the lease may be released. */
-    CompletionStage<Void> drained() {
+    public CompletionStage<Void> drained() {
         return drained;
     }
 
     /** Whether the listeners must not hear of the loss yet. camel-master would stop the steps of its routes at once. */
-    boolean holdsListenersBack() {
+    public boolean holdsListenersBack() {
         return steppedDown && phase == Phase.FINISHING;
     }
 
     /** Says, in words for operators, what kept the drain from ending at its last poll. */
-    String waitsFor() {
+    public String waitsFor() {
         if (isLookSlow()) {
             return "an answer from a consumer or an aggregation repository";
         }
@@ -123,7 +123,7 @@ final class LeadershipDrain {
     }
 
     /** Begins the drain: the consumers of the routes stop taking new work. */
-    void start() {
+    public void start() {
         if (!work.closeInput()) {
             endFinishing();
         }
@@ -133,18 +133,18 @@ final class LeadershipDrain {
      * Goes on with a move for balance after the member has stepped down: the lease is released once the routes have
      * stopped.
      */
-    void handOver() {
+    public void handOver() {
         steppedDown = true;
         endFinishing();
     }
 
-    Duration nextPause() {
+    public Duration nextPause() {
         Duration next = pause;
         pause = Collections.min(List.of(pause.multipliedBy(2), around.pollPeriod()));
         return next;
     }
 
-    void checkTime() {
+    public void checkTime() {
         if (phase == Phase.FINISHING) {
             if (steppedDown && !around.holdsLease()) {
                 endFinishing();
@@ -156,7 +156,7 @@ final class LeadershipDrain {
     }
 
     /** Returns true if the caller must now call {@link #look}, outside its lock. */
-    boolean beginLook() {
+    public boolean beginLook() {
         if (looking || around.nanos() - nextLookNanos < 0) {
             return false;
         }
@@ -170,7 +170,7 @@ final class LeadershipDrain {
     }
 
     /** Asks the routes whether they still have work, which may block. Work that cannot be read counts as running. */
-    Look look() {
+    public Look look() {
         Phase began = phase;
         try {
             boolean settled = around.areListenersSettled(); // first, because a listener may still start a route
@@ -187,7 +187,7 @@ final class LeadershipDrain {
         }
     }
 
-    void accept(Look look) {
+    public void accept(Look look) {
         looking = false;
         Activity before = reading.activity();
         reading = look.reading();
@@ -251,7 +251,7 @@ final class LeadershipDrain {
     }
 
     /** Tells the listeners now, unless they know, because the routes have stopped or the engine is about to close. */
-    void stopWaitingForWork() {
+    public void stopWaitingForWork() {
         if (phase == Phase.FINISHING) {
             endFinishing();
         }
@@ -274,12 +274,12 @@ final class LeadershipDrain {
      * Whether no work is left, which may block. It reads twice, because the first reading may be one that another drain
      * took a moment ago.
      */
-    boolean isQuietNow() {
+    public boolean isQuietNow() {
         return Stream.generate(work::read).limit(2).anyMatch(now -> now.activity() == Activity.QUIET);
     }
 
     /** Has the lease released if the work is quiet, and otherwise lets it expire. */
-    void end(boolean quiet) {
+    public void end(boolean quiet) {
         stopWaitingForWork();
         phase = Phase.OVER;
         if (quiet) {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.drain;
 
 /**
  * The work under a leadership that is about to end, as one drain sees it. Only {@link #isFinished} and {@link #read} run
  * the application's code, and so may block. Thread-safe.
  */
-interface DrainableWork {
+public interface DrainableWork {
 
     /** Begins to suspend the consumers that a listener would cut off. Returns false if there is nothing to wait for. */
     boolean closeInput();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteStopState;
@@ -28,8 +28,8 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     private final ShutdownRoute configured;
     private final RouteInputGate input;
 
-    /** Whether a {@link MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
-    volatile boolean retrying;
+    /** Whether a {@code MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
+    private volatile boolean retrying;
 
     private MasterRouteShutdown(Route route) {
         this.route = route;
@@ -91,6 +91,14 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     }
 
     /** Stops the consumer at once on a follower, and if the delegate cannot be suspended. */
+    public boolean isRetrying() {
+        return retrying;
+    }
+
+    public void setRetrying(boolean retrying) {
+        this.retrying = retrying;
+    }
+
     @Override
     public void prepareShutdown(boolean suspendOnly, boolean forced) {
         beginStop();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.RouteNamespaces;
-import io.camelredlock.component.internal.leader.RouteWorkSnapshot.Activity;
+import io.camelredlock.component.internal.drain.RouteWorkSnapshot.Activity;
 import java.util.List;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.drain;
+
+import java.time.Duration;
+
+/** Everything that a {@link LeadershipDrain} asks of the election and of Camel. No method blocks. */
+public interface DrainPort {
+
+    String namespace();
+
+    /** Whether the lease lasts, which it also does while a term drains. */
+    boolean holdsLease();
+
+    /** Lets the lease expire, because work still runs. */
+    void abandon();
+
+    void tellListeners();
+
+    /** Whether all listeners have seen all changes and have returned. */
+    boolean areListenersSettled();
+
+    Duration shutdownTimeout();
+
+    /** The longest pause between two polls of a drain. */
+    Duration pollPeriod();
+
+    long nanos();
+}
