@@ -20,6 +20,7 @@ final class SmallRings extends ArchCondition<JavaClass> {
 
     private final int largest;
     private final Map<String, Set<String>> uses = new HashMap<>();
+    private final Map<String, Set<String>> reachable = new HashMap<>();
 
     SmallRings(int largest) {
         super("form no ring of more than " + largest + " files");
@@ -46,6 +47,10 @@ final class SmallRings extends ArchCondition<JavaClass> {
     }
 
     private Set<String> reachedFrom(String file) {
+        return reachable.computeIfAbsent(file, this::search);
+    }
+
+    private Set<String> search(String file) {
         Set<String> reached = new TreeSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(file));
         while (!open.isEmpty()) {
