@@ -102,6 +102,12 @@
       <artifactId>camel-quartz</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Loaded only if the application has it, to detect a consumer that has lost its broker. -->
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-jms</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- These three are loaded only if the application has them, to learn when a transaction has committed. -->
     <dependency>
       <groupId>org.springframework</groupId>
@@ -218,11 +224,6 @@
       <scope>test</scope>
     </dependency>
     <!-- Transports for hand-over strings. -->
-    <dependency>
-      <groupId>org.apache.camel</groupId>
-      <artifactId>camel-jms</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-kafka</artifactId>

@@ -3,6 +3,7 @@ package io.camelredlock.component;
 
 import io.camelredlock.component.internal.leader.NamespaceElection;
 import io.camelredlock.component.internal.monitor.OperatorActionLog;
+import java.util.List;
 import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedOperation;
 import org.apache.camel.api.management.ManagedResource;
@@ -64,9 +65,25 @@ public final class ManagedRedlockView {
         return election.report().lastLoss();
     }
 
+    @ManagedAttribute(description = "The routes whose consumers fail while this member leads, since when, and why")
+    public List<String> getFailingRoutes() {
+        return election.report().failingRoutes().stream().map(Object::toString).toList();
+    }
+
+    @ManagedAttribute(description = "Whether this member competes only if nobody else leads, because it could not work")
+    public boolean isLastResort() {
+        return election.report().lastResort();
+    }
+
     @ManagedOperation(description = "Releases the leadership once the work has drained, then competes again")
     public void resign() {
         actions.resignIfLeading();
+    }
+
+    @ManagedOperation(
+            description = "Lets the leadership expire without waiting for work, which may run beside the next leader")
+    public String abandon() {
+        return actions.abandon();
     }
 
     @ManagedOperation(description = "Releases the leadership once the work has drained and stops competing")

@@ -11,20 +11,37 @@ import java.util.Optional;
 record NamespaceActions(NamespaceElection election, OperatorActionLog log) {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String IF_IT_HANGS = " If that work hangs, send abandon.";
 
     /** @throws IllegalStateException if this member does not lead */
     String resign() {
         if (!resignIfLeading()) {
             Optional<String> work = election.waitsFor();
             if (work.isPresent()) {
-                return "This member is already draining " + name() + ", and waits for " + work.get() + ".";
+                return "This member is already draining " + name() + ", and waits for " + work.get() + "."
+                        + IF_IT_HANGS;
             }
-            throw log.refused("This member does not lead " + name() + "."
-                    + election.leaderId()
-                            .map(leader -> " Send the request to the leader, " + SafeText.line(leader) + ".")
-                            .orElse(""));
+            throw refusalOfFollower();
         }
-        return "This member gives up " + name() + " when its running work has finished, and then competes again.";
+        return "This member gives up " + name() + " when its running work has finished, and then competes again."
+                + IF_IT_HANGS;
+    }
+
+    /** @throws IllegalStateException if this member neither leads nor drains */
+    String abandon() {
+        log.asked("abandon " + name());
+        if (!election.abandonWork()) {
+            throw refusalOfFollower();
+        }
+        return "This member has abandoned " + name() + ", and another can lead when its lease has expired."
+                + " The work may still run beside the next leader.";
+    }
+
+    private IllegalStateException refusalOfFollower() {
+        return log.refused("This member does not lead " + name() + "."
+                + election.leaderId()
+                        .map(leader -> " Send the request to the leader, " + SafeText.line(leader) + ".")
+                        .orElse(""));
     }
 
     boolean resignIfLeading() {

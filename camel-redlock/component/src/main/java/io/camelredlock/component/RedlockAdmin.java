@@ -75,6 +75,17 @@ public final class RedlockAdmin {
     }
 
     /**
+     * Gives up the leadership without waiting for work that hangs, also during the drain of a {@link #resign}. The member closes
+     * the input of its routes and lets the lease expire, so the work may still run beside the next leader. While it runs, this
+     * member leads only if no other does. Refuses if this member neither leads nor drains.
+     *
+     * @return a sentence for the operator
+     */
+    public String abandon(String namespace) {
+        return namespace(namespace).abandon();
+    }
+
+    /**
      * Gives up the leadership once the work has drained, and stops competing.
      *
      * @return a sentence for the operator
@@ -84,7 +95,7 @@ public final class RedlockAdmin {
     }
 
     /**
-     * Competes again after {@link #disable}.
+     * Competes like any other member again, after {@link #disable} or as a last resort.
      *
      * @return a sentence for the operator
      */

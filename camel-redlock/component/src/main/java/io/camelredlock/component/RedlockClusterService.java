@@ -2,6 +2,7 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.balance.Balancer;
+import io.camelredlock.component.internal.fitness.LeaderFitness;
 import io.camelredlock.component.internal.leader.ClusterViews;
 import io.camelredlock.component.internal.leader.IdleLeaderWatch;
 import io.camelredlock.component.internal.leader.ServiceLifecycle;
@@ -56,6 +57,14 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
             javaType = "java.time.Duration",
             defaultValue = "0")
     private long resignWhenIdle;
+
+    @Metadata(
+            description =
+                    "How long the consumer of a route may fail before its leader hands the namespace to another member:"
+                            + " at least 2 s, or 0 for ever.",
+            javaType = "java.time.Duration",
+            defaultValue = "0")
+    private long resignWhenFailing;
 
     @Metadata(
             description =
@@ -198,6 +207,19 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
     /** Sets how long a leader may run none of its routes before it resigns; 0 for ever. */
     public void setResignWhenIdle(long resignWhenIdle) {
         this.resignWhenIdle = IdleLeaderWatch.checkLimit(resignWhenIdle);
+    }
+
+    @Override
+    public long getResignWhenFailing() {
+        return resignWhenFailing;
+    }
+
+    /**
+     * Sets how long the consumer of a route may fail before its leader hands the namespace to another member; 0 for ever. A
+     * move loses what the routes keep in memory.
+     */
+    public void setResignWhenFailing(long resignWhenFailing) {
+        this.resignWhenFailing = LeaderFitness.checkLimit(resignWhenFailing);
     }
 
     @Override

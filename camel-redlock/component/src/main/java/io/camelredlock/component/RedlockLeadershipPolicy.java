@@ -4,6 +4,7 @@ package io.camelredlock.component;
 import io.camelredlock.component.internal.camel.NamespacePolicy;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.fitness.RouteProgress;
 import io.camelredlock.component.internal.leader.ClusterViews;
 import io.camelredlock.component.internal.leader.NamespaceElection;
 import io.camelredlock.component.internal.outage.RouteLeadership;
@@ -60,6 +61,14 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
             defaultValue = "false")
     private boolean header;
 
+    @Metadata(
+            description =
+                    "How long the route may be busy without finishing an exchange before its leader gives the namespace up:"
+                            + " at least 1 s, or 0 for ever. The hung exchange may go on beside the next leader.",
+            javaType = "java.time.Duration",
+            defaultValue = "0")
+    private long resignWhenStuck;
+
     private @Nullable CamelContext camelContext;
 
     @Override
@@ -70,6 +79,9 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         Guard guard = new Guard(service.views(), findNamespace(route), RouteNamespaces.stopsWithLeadership(route));
         guards.put(route.getRouteId(), guard);
         new RouteLeadership(guard.namespace(), guard::token).attachTo(route);
+        if (resignWhenStuck > 0) {
+            RouteProgress.attachTo(route, resignWhenStuck);
+        }
     }
 
     @Override
@@ -95,9 +107,15 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         StepErrorGuard.watchFromStart(exchange); // an exchange that never ends would hold up every hand-over
         exchange.setProperty(RedlockConstants.FENCING_TOKEN, token.getAsLong());
         TERM.set(exchange, token.getAsLong());
+        RouteProgress.of(route).ifPresent(progress -> progress.begin(exchange, token.getAsLong()));
         if (header) {
             exchange.getMessage().setHeader(RedlockConstants.FENCING_TOKEN, token.getAsLong());
         }
+    }
+
+    @Override
+    public void onExchangeDone(Route route, Exchange exchange) {
+        RouteProgress.of(route).ifPresent(progress -> progress.end(exchange));
     }
 
     private String findNamespace(Route route) {
@@ -168,6 +186,19 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
     /** Sets whether to copy the fencing token to the header {@link RedlockConstants#FENCING_TOKEN}. */
     public void setHeader(boolean header) {
         this.header = header;
+    }
+
+    public long getResignWhenStuck() {
+        return resignWhenStuck;
+    }
+
+    /**
+     * Sets for how many milliseconds the route may be busy without finishing an exchange; 0 for ever. The member then resigns,
+     * and after Camel's shutdown timeout it lets the lease expire. The hung step may wake beside the next leader, so protect
+     * its writes with the fencing token.
+     */
+    public void setResignWhenStuck(long resignWhenStuck) {
+        this.resignWhenStuck = RouteProgress.checkLimit(resignWhenStuck);
     }
 
     /** The namespace of a route, and whether its consumer stops when the leadership ends. */

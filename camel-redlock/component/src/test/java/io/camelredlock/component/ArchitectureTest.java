@@ -57,6 +57,7 @@ final class ArchitectureTest {
                     "balance",
                     "monitor",
                     "drain",
+                    "fitness",
                     "leader",
                     "transaction",
                     "work",

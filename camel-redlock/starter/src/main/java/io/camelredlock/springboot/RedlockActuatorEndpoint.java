@@ -66,6 +66,7 @@ final class RedlockActuatorEndpoint {
         return switch (operation) {
             case "free" -> done(() -> admin.free(required("name", name), required("grant", grant)));
             case "resign" -> done(() -> admin.resign(required("name", name)));
+            case "abandon" -> done(() -> admin.abandon(required("name", name)));
             case "disable" -> done(() -> admin.disable(required("name", name)));
             case "runAgain" -> done(() -> admin.runAgain(required("name", name)));
             case "enable" -> done(() -> admin.enable(required("name", name)));
@@ -99,7 +100,7 @@ final class RedlockActuatorEndpoint {
     private static WebEndpointResponse<Map<String, Object>> unknown() {
         return error(
                 WebEndpointResponse.STATUS_NOT_FOUND,
-                "Use GET for holder and locks, and POST for free, resign, disable, enable and runAgain.");
+                "Use GET for holder and locks, and POST for free, resign, abandon, disable, enable and runAgain.");
     }
 
     private static WebEndpointResponse<Map<String, Object>> error(int status, @Nullable String message) {

@@ -157,7 +157,7 @@ public final class Balancer {
                 engine.memberId(),
                 weight,
                 where(elections, ElectionHandle::isLeading),
-                where(elections, election -> !able || election.isDisabled()));
+                where(elections, election -> !able || election.declines()));
         Map<Integer, String> observed = new HashMap<>();
         IntStream.range(0, elections.size())
                 .forEach(at -> elections.get(at).observedLeader().ifPresent(leader -> observed.put(at, leader)));

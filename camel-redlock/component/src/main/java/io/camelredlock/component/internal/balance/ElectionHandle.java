@@ -11,8 +11,8 @@ public interface ElectionHandle {
     /** Whether a route or other code uses the namespace, and the context is not about to stop. */
     boolean isInUse();
 
-    /** Whether an operator has disabled the namespace on this member, or the member has resigned from it. */
-    boolean isDisabled();
+    /** Whether the namespace is disabled on this member, or the member has resigned from it or cannot work. */
+    boolean declines();
 
     boolean isLeading();
 

@@ -14,6 +14,16 @@ public interface DrainPort {
     /** Lets the lease expire, because work still runs. */
     void abandon();
 
+    /** Says why the term ends, for the log. */
+    default String describe(LeadershipDrain.Reason reason) {
+        return reason.text;
+    }
+
+    /** Lets the election correct a reading, so that the drain gives up on stuck work. This method alone may block. */
+    default RouteWorkSnapshot review(RouteWorkSnapshot reading) {
+        return reading;
+    }
+
     void tellListeners();
 
     /** Whether all listeners have seen all changes and have returned. */

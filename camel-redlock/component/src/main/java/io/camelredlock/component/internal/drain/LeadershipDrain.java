@@ -174,7 +174,7 @@ public final class LeadershipDrain {
         Phase began = phase;
         try {
             boolean settled = around.areListenersSettled(); // first, because a listener may still start a route
-            return new Look(began, settled, work.read(), began == Phase.FINISHING && isFinished());
+            return new Look(began, settled, around.review(work.read()), began == Phase.FINISHING && isFinished());
         } catch (RuntimeException | Error unexpected) {
             if (!failed) {
                 failed = true;
@@ -218,7 +218,8 @@ public final class LeadershipDrain {
         if (steppedDown) {
             LOG.warn(
                     "The routes of '{}' did not finish within Camel's shutdown timeout of {} ms. Stopping them, so their"
-                            + " running exchanges may fail. This member keeps the lease while it waits for {}",
+                            + " running exchanges may fail. This member keeps the lease while it waits for {}."
+                            + " If that work hangs, the action abandon frees the namespace",
                     name(),
                     limit,
                     waitsFor());
@@ -293,7 +294,7 @@ public final class LeadershipDrain {
     private void logIfSlow() {
         if (!logged && reason != Reason.STOP && phase != Phase.OVER && isOlderThan(SILENT) && around.holdsLease()) {
             logged = true;
-            LOG.info("This member is draining '{}' {}, and waits for {}", name(), reason.text, waitsFor());
+            LOG.info("This member is draining '{}' {}, and waits for {}", name(), around.describe(reason), waitsFor());
         }
     }
 

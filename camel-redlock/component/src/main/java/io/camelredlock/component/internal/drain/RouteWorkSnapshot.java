@@ -2,7 +2,9 @@
 package io.camelredlock.component.internal.drain;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.camel.Route;
 
 /**
  * The work in some routes at one moment.
@@ -24,6 +26,13 @@ public record RouteWorkSnapshot(Activity activity, List<String> waitsFor) {
     public static final RouteWorkSnapshot QUIET = new RouteWorkSnapshot(Activity.QUIET, List.of());
 
     private static final int MOST_NAMED = 5;
+
+    /** Watches some of the routes of a namespace that the member gives up. Each reading may block. */
+    public static Supplier<RouteWorkSnapshot> watch(List<Route> routes) {
+        List<RouteWorkProbe> probes =
+                routes.stream().map(RouteWorkProbe::losing).toList();
+        return () -> of(probes);
+    }
 
     static RouteWorkSnapshot of(List<RouteWorkProbe> routes) {
         return routes.stream().map(RouteWorkProbe::read).reduce(QUIET, RouteWorkSnapshot::and);

@@ -18,7 +18,13 @@ public final class FeatureCounters {
         TICK_DROPPED,
         DUPLICATE,
         MARK_UNWRITTEN,
-        MOVE
+        MOVE,
+        /** A leader has handed over, because a route failed. */
+        FAILING,
+        /** A leader has resigned, because a route was stuck. */
+        STUCK,
+        /** An operator has made a leader abandon its namespace. */
+        ABANDONED
     }
 
     /** Learns of each counter once, while it is still zero. */

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.leader;
 
 import io.camelredlock.component.RedlockClusterEvent;
+import io.camelredlock.component.internal.fitness.LeaderFitness;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
 import io.camelredlock.component.internal.monitor.SafeText;
@@ -53,7 +54,8 @@ final class LeadershipHistory {
             Role role,
             LeaderState state,
             Optional<LeaderElection> election,
-            List<String> idleRoutes) {
+            List<String> idleRoutes,
+            Optional<LeaderFitness> fitness) {
 
         OptionalLong token = election.map(LeaderElection::heldFencingToken).orElse(OptionalLong.empty());
         Duration age = election.filter(known -> known.leader().equals(Optional.of(state.leader())))
@@ -68,7 +70,9 @@ final class LeadershipHistory {
                 transitions(),
                 lastLoss,
                 idleRoutes,
-                state.leader().isEmpty() ? 0 : age.toMillis());
+                state.leader().isEmpty() ? 0 : age.toMillis(),
+                fitness.map(LeaderFitness::failingRoutes).orElse(List.of()),
+                fitness.filter(LeaderFitness::isLastResort).isPresent());
     }
 
     void gained(String member) {

@@ -169,6 +169,10 @@ public final class LocalMember {
         return label;
     }
 
+    long resignWhenFailing() {
+        return service.getResignWhenFailing();
+    }
+
     RoutesByNamespace routes() {
         return routes;
     }

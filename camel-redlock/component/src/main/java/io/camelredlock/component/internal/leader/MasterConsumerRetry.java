@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.leader;
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.RouteStopState;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.fitness.ConsumerEvents;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -115,6 +116,7 @@ public final class MasterConsumerRetry {
                 term.remindMaster.run(); // camel-master logs the result
             }
         } catch (RuntimeException failed) {
+            ConsumerEvents.of(route).setStartFailure(failed);
             LOG.warn(
                     "The consumer of route {} failed to start again, so the route does no work. This member tries"
                             + " again in {} ms. The cause is {}",

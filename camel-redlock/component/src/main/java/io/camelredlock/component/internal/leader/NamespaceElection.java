@@ -4,11 +4,16 @@ package io.camelredlock.component.internal.leader;
 import io.camelredlock.component.internal.balance.BalancerCommand;
 import io.camelredlock.component.internal.balance.ElectionHandle;
 import io.camelredlock.component.internal.balance.MoveReadiness;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.DrainableRoutes;
 import io.camelredlock.component.internal.drain.DrainableWork;
 import io.camelredlock.component.internal.drain.LeadershipDrain;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.RouteWorkSnapshot;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.FeatureCounters;
+import io.camelredlock.component.internal.fitness.FitnessPort;
+import io.camelredlock.component.internal.fitness.LeaderFitness;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import io.camelredlock.component.internal.monitor.NamespaceReport.Role;
 import io.camelredlock.core.ElectionListener;
@@ -23,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +57,9 @@ public final class NamespaceElection implements ElectionHandle {
     private final LeadershipHistory history;
     private volatile @Nullable LeaderElection election;
     private volatile @Nullable CamelEngine engine;
+
+    /** Empty until the first start, because it needs the engine. */
+    private volatile Optional<LeaderFitness> fitness = Optional.empty();
 
     /** The member of the balancing group that says it leads. */
     private volatile Optional<String> claimant = Optional.empty();
@@ -157,7 +166,7 @@ public final class NamespaceElection implements ElectionHandle {
     private NamespaceReport report(List<String> idle) {
         LeaderState state = state();
         Role role = state.leads() ? Role.LEADER : machine.state().roleWithoutTerm(isDisabled());
-        return history.report(namespace(), role, state, Optional.ofNullable(election), idle);
+        return history.report(namespace(), role, state, Optional.ofNullable(election), idle, fitness);
     }
 
     private List<String> idleRoutes() {
@@ -175,15 +184,19 @@ public final class NamespaceElection implements ElectionHandle {
             if (engine != open) {
                 election = open.redlock().election(namespace(), new Connections());
                 engine = open;
+                LeaderFitness created = new LeaderFitness(new Connections(), open, member.resignWhenFailing());
+                fitness = Optional.of(created);
                 member.monitor()
                         .meters()
                         .watch(
                                 namespace(),
                                 this::isLeading,
                                 history::transitions,
-                                () -> idleRoutes().size());
+                                () -> idleRoutes().size(),
+                                () -> created.failingRoutes().size());
             }
             claimant = Optional.empty();
+            fitness.ifPresent(LeaderFitness::forgive);
             machine.start(member.balancer().isPresent() ? BalancerCommand.REST : BalancerCommand.COMPETE);
             listeners.changed();
         }
@@ -195,12 +208,21 @@ public final class NamespaceElection implements ElectionHandle {
     }
 
     @Override
+    public boolean declines() {
+        return isDisabled() || fitness.filter(LeaderFitness::declines).isPresent();
+    }
+
     public boolean isDisabled() {
         return machine.isDisabled();
     }
 
     public void setDisabled(boolean disabled) {
-        machine.setDisabled(disabled);
+        synchronized (machine) {
+            if (!disabled) {
+                fitness.ifPresent(LeaderFitness::forgive);
+            }
+            machine.setDisabled(disabled);
+        }
     }
 
     /** Releases the leadership once the work has drained. Competes again after a pause in which another can take over. */
@@ -208,12 +230,35 @@ public final class NamespaceElection implements ElectionHandle {
         machine.resign(pause);
     }
 
+    /** Leaves the lease to expire without waiting for any work. Returns false unless this member leads or drains. */
+    public boolean abandonWork() {
+        synchronized (machine) {
+            boolean holds = isLeading() || (isDraining() && fencingToken().isPresent());
+            if (holds) {
+                fitness.ifPresent(LeaderFitness::beginAbandoning);
+                machine.abandonDrain();
+            }
+            return holds;
+        }
+    }
+
+    void checkFitness() {
+        fitness.ifPresent(LeaderFitness::trigger);
+    }
+
+    /** Holds the machine's lock, because a command that was meant for a leader would call the drain of its move off. */
+    private void command(BalancerCommand asked) {
+        synchronized (machine) {
+            machine.assign(fitness.map(known -> known.decide(asked)).orElse(asked));
+        }
+    }
+
     @Override
     public void assign(BalancerCommand assignment, Optional<String> claimedBy) {
         ElectionState before = machine.state();
         boolean isNews = !claimedBy.equals(claimant);
         claimant = claimedBy;
-        machine.assign(assignment);
+        command(assignment);
         if (isNews || machine.state() != before) {
             announceLeader();
         }
@@ -223,6 +268,9 @@ public final class NamespaceElection implements ElectionHandle {
     void followContext() {
         if (engine != null) { // without it there is no clock
             listeners.followContext(nanos());
+            if (member.balancer().isEmpty()) {
+                command(BalancerCommand.COMPETE);
+            }
         }
         machine.step();
         if (named.takeRequestToLookAgain()) {
@@ -247,10 +295,16 @@ public final class NamespaceElection implements ElectionHandle {
 
     /** Lets the leadership expire, because Camel has stopped waiting for work that still runs. */
     public void abandon() {
-        if (fencingToken().isPresent()) {
+        if (hangs()) {
+            fitness.ifPresent(LeaderFitness::leaseIsLeft);
+        } else if (fencingToken().isPresent()) {
             LOG.warn("Work still runs after the stop: the leadership of '{}' is left to expire", namespace());
         }
         Optional.ofNullable(election).ifPresent(LeaderElection::abandon);
+    }
+
+    private boolean hangs() {
+        return fitness.filter(LeaderFitness::hangs).isPresent();
     }
 
     private long nanos() {
@@ -258,8 +312,8 @@ public final class NamespaceElection implements ElectionHandle {
         return open == null ? 0 : open.redlock().ticker().nanos();
     }
 
-    /** Carries the machine's actions out, and brings it the events of the engine. */
-    private final class Connections implements StateMachinePort, ElectionListener {
+    /** Carries out the actions of the machine and of {@link LeaderFitness}, and passes on the events of the engine. */
+    private final class Connections implements StateMachinePort, FitnessPort, ElectionListener {
 
         @Override
         public void gained(LeaderElection won) {
@@ -337,6 +391,10 @@ public final class NamespaceElection implements ElectionHandle {
         @Override
         public DrainableWork work(LeadershipDrain.Reason reason) {
             Executor threads = Objects.requireNonNull(engine).routes();
+            if (reason == LeadershipDrain.Reason.RESIGN && hangs()) {
+                // A ClusteredRoutePolicy would not get past the hung route, so the drain closes all routes itself.
+                return DrainableRoutes.atMove(view, member.routes(), threads);
+            }
             return switch (reason) {
                 case MOVE -> DrainableRoutes.atMove(view, member.routes(), threads);
                 case STOP -> DrainableRoutes.atStop(namespace(), member.routes());
@@ -346,10 +404,82 @@ public final class NamespaceElection implements ElectionHandle {
 
         @Override
         public void steppedDown(LeadershipDrain.Reason reason) {
-            if (reason == LeadershipDrain.Reason.MOVE) {
+            boolean isMove = reason == LeadershipDrain.Reason.MOVE;
+            fitness.ifPresent(known -> known.steppedDown(isMove));
+            if (isMove && fitness.flatMap(known -> known.reason(true)).isEmpty()) {
                 Objects.requireNonNull(engine).counters().count(FeatureCounters.Event.MOVE, namespace());
             }
-            history.lost("given up in order, " + reason.text);
+            history.lost((hangs() ? "given up, " : "given up in order, ") + describe(reason));
+        }
+
+        @Override
+        public String describe(LeadershipDrain.Reason reason) {
+            return fitness.flatMap(known -> known.reason(reason == LeadershipDrain.Reason.MOVE))
+                    .orElse(reason.text);
+        }
+
+        @Override
+        public RouteWorkSnapshot review(RouteWorkSnapshot reading) {
+            return fitness.map(known -> known.review(reading)).orElse(reading);
+        }
+
+        /** Another cluster service may have a namespace of the same name. */
+        @Override
+        public List<Route> routes() {
+            return member.routes().under(namespace()).stream()
+                    .filter(route -> !(RouteNamespaces.isMaster(route)
+                            && MasterRouteShutdown.viewOf(route) instanceof AbstractCamelClusterView other
+                            && !other.getClusterService().equals(view.getClusterService())))
+                    .toList();
+        }
+
+        @Override
+        public long term() {
+            return fencingToken().orElse(0);
+        }
+
+        @Override
+        public boolean isLeading() {
+            return machine.isLeading();
+        }
+
+        @Override
+        public boolean takesWork() {
+            return NamespaceElection.this.takesWork();
+        }
+
+        @Override
+        public boolean isDraining() {
+            return NamespaceElection.this.isDraining();
+        }
+
+        @Override
+        public Optional<String> otherLeader() {
+            return machine.state() == ElectionState.RESTING
+                    ? claimant
+                    : observedLeader().filter(id -> !id.equals(member.id()));
+        }
+
+        @Override
+        public boolean mayMove() {
+            return machine.mayMove() && member.members().stream().anyMatch(id -> !id.equals(member.id()));
+        }
+
+        @Override
+        public boolean isApplicationListenerBusy() {
+            return !listeners.ofApplication().allMatch(call -> call.hasEnded().getAsBoolean());
+        }
+
+        @Override
+        public void atomically(Runnable action) {
+            synchronized (machine) {
+                action.run();
+            }
+        }
+
+        @Override
+        public void resign(Duration pause) {
+            machine.resign(pause);
         }
 
         @Override

@@ -137,6 +137,15 @@ final class NamespaceStateMachine {
         }
     }
 
+    /** Ends a running drain without a look at its work, and leaves the lease to expire. */
+    synchronized void abandonDrain() {
+        LeadershipDrain running = drain;
+        if (running != null && state == ElectionState.DRAINING) {
+            running.end(false);
+            step();
+        }
+    }
+
     /** Lets a running drain tell the listeners now, because the engine is about to close. */
     synchronized void stopWaitingForWork() {
         LeadershipDrain running = drain;

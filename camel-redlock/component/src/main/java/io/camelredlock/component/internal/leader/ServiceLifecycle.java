@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.balance.PartitionRoutes;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.fitness.ConsumerEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -104,6 +105,9 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
 
     @Override
     public void onServiceAdd(CamelContext context, Service added, @Nullable Route route) {
+        if (route != null && added.equals(route.getConsumer())) {
+            ConsumerEvents.attachTo(route);
+        }
         if (route != null && added.equals(route.getConsumer()) && RouteNamespaces.isMaster(route)) {
             MasterRouteShutdown.attachTo(route);
         }
@@ -152,6 +156,10 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
                 IdleLeaderWatch.PERIOD,
                 "check for idle routes",
                 () -> views.elections().forEach(idle::trigger));
+        engine.repeat(
+                IdleLeaderWatch.PERIOD,
+                "check for failing and stuck routes",
+                () -> views.elections().forEach(NamespaceElection::checkFitness));
     }
 
     private void membersChanged() {

@@ -13,6 +13,8 @@ public interface ServiceSettings extends CamelClusterService, StatefulService, S
 
     long getResignWhenIdle();
 
+    long getResignWhenFailing();
+
     boolean isBalance();
 
     int getWeight();

@@ -38,7 +38,12 @@ public class Meters implements Metrics {
     void watch(FeatureCounters counters) {}
 
     /** Registers the meters of a namespace. */
-    public void watch(String namespace, BooleanSupplier leads, IntSupplier transitions, IntSupplier idleRoutes) {}
+    public void watch(
+            String namespace,
+            BooleanSupplier leads,
+            IntSupplier transitions,
+            IntSupplier idleRoutes,
+            IntSupplier failingRoutes) {}
 
     /** Registers the gauge of how many namespaces this member should lead. */
     public void watchShare(IntSupplier share) {}

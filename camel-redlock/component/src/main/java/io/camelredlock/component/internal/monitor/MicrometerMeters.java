@@ -57,6 +57,7 @@ final class MicrometerMeters extends Meters {
     private static final String FINISHED = "The latest finished tick of the job, in seconds since 1970";
     private static final String DUE = "When the next tick of the job should begin, in seconds since 1970";
     private static final String MOVES = "How often this member gave up the namespace to even out the load";
+    private static final String UNFIT = "How often this member gave up the namespace because it could not work";
 
     private final MeterRegistry registry;
     private final Tags tags;
@@ -165,11 +166,17 @@ final class MicrometerMeters extends Meters {
     }
 
     @Override
-    public void watch(String namespace, BooleanSupplier leads, IntSupplier transitions, IntSupplier idleRoutes) {
+    public void watch(
+            String namespace,
+            BooleanSupplier leads,
+            IntSupplier transitions,
+            IntSupplier idleRoutes,
+            IntSupplier failingRoutes) {
         Tags ofView = tags.and("namespace", namespace);
         gauge("leader", "1 if this member leads the namespace", ofView, () -> leads.getAsBoolean() ? 1 : 0);
         counter("transitions", "How often this member gained or lost the namespace", ofView, transitions::getAsInt);
         gauge("leader.idle.routes", "Routes that do not work although this member leads", ofView, idleRoutes::getAsInt);
+        gauge("leader.failing.routes", "Routes of this leader whose consumers fail", ofView, failingRoutes::getAsInt);
     }
 
     @Override
@@ -193,6 +200,8 @@ final class MicrometerMeters extends Meters {
             case DUPLICATE -> counter("once.duplicates", "Keys refused because their work was done", named, count);
             case MARK_UNWRITTEN -> counter("once.unwritten", "Finished work whose mark was not written", named, count);
             case MOVE -> counter("balance.moves", MOVES, tags.and("namespace", name), count);
+            case FAILING, STUCK, ABANDONED ->
+                counter("leader.resignations", UNFIT, tags.and("namespace", name, "reason", word(event)), count);
         }
     }
 

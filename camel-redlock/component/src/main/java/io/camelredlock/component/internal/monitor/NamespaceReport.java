@@ -15,6 +15,8 @@ import java.util.Map;
  * @param lastLoss the reason for the last loss; empty if there was none
  * @param idleRoutes the routes that do not work although this member leads
  * @param leaderAgeMillis how long the leader has led, as far as this member has seen; 0 if there is none
+ * @param failingRoutes the routes whose consumers fail while this member leads
+ * @param lastResort whether this member competes only if nobody else leads
  */
 public record NamespaceReport(
         String namespace,
@@ -25,7 +27,9 @@ public record NamespaceReport(
         int transitions,
         String lastLoss,
         List<String> idleRoutes,
-        long leaderAgeMillis) {
+        long leaderAgeMillis,
+        List<FailingRoute> failingRoutes,
+        boolean lastResort) {
 
     /** The role of this member in a namespace. */
     public enum Role {
@@ -54,6 +58,8 @@ public record NamespaceReport(
         map.put("transitions", transitions);
         map.put("lastLoss", lastLoss);
         map.put("idleRoutes", idleRoutes);
+        map.put("failingRoutes", failingRoutes.stream().map(FailingRoute::asMap).toList());
+        map.put("lastResort", lastResort);
         return map;
     }
 
@@ -64,8 +70,10 @@ public record NamespaceReport(
                 : "leader " + (leader.isEmpty() ? "unknown" : leader);
         String age = leader.isEmpty() ? "" : ", has led for " + leaderAgeMillis / 1000 + " s";
         String idle = idleRoutes.isEmpty() ? "" : ", ROUTES NOT STARTED " + idleRoutes;
+        String failing = failingRoutes.isEmpty() ? "" : ", FAILING " + failingRoutes;
+        String rank = lastResort ? ", last resort" : "";
         String loss = lastLoss.isEmpty() ? "" : ", last loss: " + lastLoss;
-        return SafeText.line(
-                namespace + ": " + role.word() + ", " + term + age + idle + ", transitions " + transitions + loss);
+        return SafeText.line(namespace + ": " + role.word() + ", " + term + age + idle + failing + rank
+                + ", transitions " + transitions + loss);
     }
 }

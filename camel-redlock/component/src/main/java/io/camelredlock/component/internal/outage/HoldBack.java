@@ -2,12 +2,14 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.fitness.RouteProgress;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePattern;
@@ -41,8 +43,9 @@ public final class HoldBack {
         source.origins.use(current.redlock().ticker());
         OriginTracer.Trace trace = source.origins.follow(exchange, true);
         HoldBackLimit limit = source.limitFor(trace, current.redlock().ticker());
-        return Optional.of(roomOf(current)
-                .enter(acquisition, limit, trace.origin().countWait(), new RouteStopCheck(source)::check));
+        Runnable excuse = RouteProgress.excuseOf(exchange);
+        LongConsumer heldFor = trace.origin().countWait().andThen(nanos -> excuse.run());
+        return Optional.of(roomOf(current).enter(acquisition, limit, heldFor, new RouteStopCheck(source)::check));
     }
 
     /**

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.fitness;
+
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
+import org.apache.camel.Route;
+import org.apache.camel.spi.CamelInternalProcessorAdvice;
+import org.apache.camel.spi.ExceptionHandler;
+import org.apache.camel.spi.InternalProcessor;
+import org.apache.camel.support.DefaultConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records two things about the consumer of a clustered route that Camel does not keep: that it has delivered an exchange,
+ * and why camel-master could not start it. Thread-safe.
+ */
+public final class ConsumerEvents implements CamelInternalProcessorAdvice<Object> {
+
+    private final AtomicBoolean delivered = new AtomicBoolean();
+    private volatile @Nullable Throwable startFailure;
+
+    private ConsumerEvents() {}
+
+    /** Call this before each start of the route's consumer. */
+    public static void attachTo(Route route) {
+        if (RouteNamespaces.stopsWithLeadership(route) && route.getProcessor() instanceof InternalProcessor entry) {
+            if (entry.getAdvice(ConsumerEvents.class) == null) {
+                entry.addAdvice(new ConsumerEvents());
+            }
+            if (RouteNamespaces.isMaster(route)
+                    && route.getConsumer() instanceof DefaultConsumer master
+                    && !(master.getExceptionHandler() instanceof StartFailureRecorder)) {
+                master.setExceptionHandler(new StartFailureRecorder(of(route), master.getExceptionHandler()));
+            }
+        }
+    }
+
+    /** A route that started before the cluster service has no events. */
+    public static ConsumerEvents of(Route route) {
+        ConsumerEvents attached =
+                route.getProcessor() instanceof InternalProcessor entry ? entry.getAdvice(ConsumerEvents.class) : null;
+        return attached == null ? new ConsumerEvents() : attached;
+    }
+
+    /** Returns whether the consumer has delivered an exchange since the last call. */
+    boolean takeDelivery() {
+        return delivered.getAndSet(false);
+    }
+
+    @Nullable
+    Throwable startFailure() {
+        return startFailure;
+    }
+
+    public void setStartFailure(@Nullable Throwable failure) {
+        startFailure = failure;
+    }
+
+    /** With {@code bridgeErrorHandler}, a failed poll enters the route as an exchange that has failed already. */
+    @Override
+    public @Nullable Object before(Exchange exchange) {
+        if (!delivered.get() && exchange.getProperty(ExchangePropertyKey.ERRORHANDLER_BRIDGE) == null) {
+            delivered.set(true);
+        }
+        return null;
+    }
+
+    @Override
+    public void after(Exchange exchange, @Nullable Object state) {}
+
+    @Override
+    public boolean hasState() {
+        return false;
+    }
+
+    /** camel-master reports each failed start to its own exception handler, which the real consumer does not use. */
+    private record StartFailureRecorder(ConsumerEvents events, ExceptionHandler original) implements ExceptionHandler {
+
+        @Override
+        public void handleException(Throwable failure) {
+            events.setStartFailure(failure);
+            original.handleException(failure);
+        }
+
+        @Override
+        public void handleException(String message, Throwable failure) {
+            events.setStartFailure(failure);
+            original.handleException(message, failure);
+        }
+
+        @Override
+        public void handleException(String message, Exchange exchange, Throwable failure) {
+            events.setStartFailure(failure);
+            original.handleException(message, exchange, failure);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.fitness;
+
+import io.camelredlock.component.internal.fitness.FailureSigns.Sign;
+import io.camelredlock.component.internal.monitor.FailingRoute;
+import io.camelredlock.core.RedlockException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.apache.camel.Route;
+import org.apache.camel.StatefulService;
+import org.apache.camel.support.ScheduledPollConsumer;
+import org.apache.camel.support.service.ServiceHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the {@link FailureSigns} of one route through one term. A failure lasts from its first sign to its latest
+ * <i>new</i> one. Camel keeps the error of a poll until the next poll has ended, so a single failure of an hourly poll
+ * would otherwise look like an hour of failures. Not thread-safe.
+ */
+final class ConsumerWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConsumerWatch.class);
+
+    private final Route route;
+    private final ConsumerEvents events;
+    private final long healthPeriodNanos;
+    private @Nullable Object consumer;
+    private @Nullable Sign sign;
+    private Instant since = Instant.EPOCH;
+    private long firstNanos;
+    private long latestNanos;
+    private long endedPolls;
+    private long lastDeliveringPoll;
+    private @Nullable Sign ofPoll;
+    private @Nullable Sign ofHealth;
+    private long nextHealthNanos;
+
+    /** A health check may be costly, so the watch calls it only once in that period. */
+    ConsumerWatch(Route route, Duration healthPeriod, long nowNanos) {
+        this.route = route;
+        this.events = ConsumerEvents.of(route);
+        this.healthPeriodNanos = healthPeriod.toNanos();
+        this.nextHealthNanos = nowNanos + healthPeriodNanos;
+    }
+
+    Optional<FailingRoute> failure() {
+        return Optional.ofNullable(sign)
+                .map(seen -> new FailingRoute(
+                        route.getRouteId(),
+                        since,
+                        ErrorText.of(
+                                seen.problem(),
+                                seen.error(),
+                                route.getEndpoint().getEndpointUri())));
+    }
+
+    long failedNanos() {
+        return sign == null ? 0 : latestNanos - firstNanos;
+    }
+
+    /** Asks the consumer, which may block. */
+    void look(long nowNanos) {
+        try {
+            read(nowNanos);
+        } catch (RuntimeException | LinkageError unreadable) {
+            LOG.debug("Cannot read the state of route {}, so it counts as working", route.getRouteId(), unreadable);
+            sign = null;
+        }
+    }
+
+    /** Keeps what happened in this term out of the next one. */
+    void close() {
+        events.setStartFailure(null);
+        events.takeDelivery();
+    }
+
+    private void read(long now) {
+        Object present = FailureSigns.consumerOf(route);
+        if (present != consumer) {
+            consumer = present;
+            endedPolls = 0;
+            lastDeliveringPoll = 0;
+            ofPoll = null;
+            ofHealth = null;
+        }
+        if (present == null || ServiceHelper.isStopped(present)) {
+            note(FailureSigns.ofStart(route), true, now);
+        } else if (present instanceof StatefulService service && service.isStarting()) {
+            note(FailureSigns.ofStart(route), false, now); // this attempt may yet succeed
+        } else if (ServiceHelper.isStarted(present) && ServiceHelper.isStarted(route.getConsumer())) {
+            events.setStartFailure(null);
+            readStarted(present, now);
+        } else {
+            sign = null;
+        }
+    }
+
+    private void readStarted(Object started, long now) {
+        if (now - nextHealthNanos >= 0) {
+            nextHealthNanos = now + healthPeriodNanos;
+            ofHealth = null; // in case that the check throws
+            ofHealth = FailureSigns.ofHealthCheck(started);
+        }
+        if (ofHealth != null) {
+            note(ofHealth, true, now);
+        } else if (started instanceof ScheduledPollConsumer poller) {
+            readPolls(poller, now);
+        } else {
+            note(FailureSigns.ofBroker(started), true, now);
+        }
+    }
+
+    private void readPolls(ScheduledPollConsumer poller, long now) {
+        long begun = poller.getCounter();
+        long ended = poller.isPolling() ? begun - 1 : begun;
+        boolean isNew = ended > endedPolls;
+        endedPolls = Math.max(ended, endedPolls);
+        if (events.takeDelivery()) {
+            lastDeliveringPoll = poller.getCounter();
+        }
+        if (endedPolls <= lastDeliveringPoll) {
+            ofPoll = null; // A transacted sql: or jpa: poll throws when its exchange fails, although the source works.
+        } else if (poller.getErrorCounter() > 0 || poller.getSuccessCounter() > 0) { // a back-off resets both
+            ofPoll = FailureSigns.ofLastPoll(poller);
+        }
+        Sign dead = FailureSigns.ofEndedPolling(poller);
+        if (dead != null) {
+            note(dead, true, now);
+        } else {
+            note(ofPoll != null ? ofPoll : FailureSigns.ofLogin(poller), isNew, now);
+        }
+    }
+
+    private void note(@Nullable Sign seen, boolean isNew, long now) {
+        if (seen == null || isOfRedis(seen.error())) {
+            sign = null;
+            return;
+        }
+        if (sign == null) {
+            since = Instant.now();
+            firstNanos = now;
+        }
+        if (sign == null || isNew) {
+            latestNanos = now;
+        }
+        sign = seen;
+    }
+
+    /** A poll may ask Redis, as that of a folder with our idempotent repository does. No other member would fare better. */
+    private static boolean isOfRedis(@Nullable Throwable error) {
+        return ErrorText.causesOf(error).stream().anyMatch(RedlockException.class::isInstance);
+    }
+}

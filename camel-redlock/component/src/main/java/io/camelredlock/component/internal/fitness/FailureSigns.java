@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.fitness;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.OptionalLibraries;
+import io.camelredlock.component.internal.camel.PrivateFields;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.camel.Route;
+import org.apache.camel.component.jms.JmsConsumer;
+import org.apache.camel.health.HealthCheck;
+import org.apache.camel.health.HealthCheckAware;
+import org.apache.camel.spi.RouteError;
+import org.apache.camel.support.DefaultScheduledPollConsumerScheduler;
+import org.apache.camel.support.ScheduledPollConsumer;
+import org.apache.camel.support.ScheduledPollConsumerHealthCheck;
+import org.apache.camel.support.service.ServiceHelper;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+
+/**
+ * Reads from Camel why a consumer gets nothing from its source. Each method returns null if it finds no sign, or cannot
+ * read the state. They run the application's code, and so may block.
+ */
+final class FailureSigns {
+
+    /** What is wrong, in words for operators, and the exception if Camel has kept one. */
+    record Sign(String problem, @Nullable Throwable error) {}
+
+    private static final boolean HAS_JMS = OptionalLibraries.has("org.apache.camel.component.jms.JmsConsumer");
+
+    private FailureSigns() {}
+
+    /** Returns the consumer that really reads the source, null, or {@link PrivateFields#UNKNOWN}. */
+    static @Nullable Object consumerOf(Route route) {
+        return RouteNamespaces.isMaster(route) ? MasterRouteShutdown.delegateOf(route) : route.getConsumer();
+    }
+
+    /** A ClusteredRoutePolicy leaves its route stopped after a failed start. Camel forgets the error at a wanted stop. */
+    static @Nullable Sign ofStart(Route route) {
+        Throwable failure = null;
+        RouteError last = route.getLastError();
+        if (RouteNamespaces.isMaster(route)) {
+            failure = ServiceHelper.isStarted(route.getConsumer())
+                    ? ConsumerEvents.of(route).startFailure()
+                    : null;
+        } else if (last != null && last.getPhase() == RouteError.Phase.START && RouteNamespaces.startsByItself(route)) {
+            failure = last.getException();
+        }
+        return failure == null ? null : new Sign("its consumer does not start", failure);
+    }
+
+    /** The consumer and its scheduler both stay "started" after an Error, and only the task shows that it has ended. */
+    static @Nullable Sign ofEndedPolling(ScheduledPollConsumer poller) {
+        if (poller.getScheduler() instanceof DefaultScheduledPollConsumerScheduler scheduler
+                && PrivateFields.read(scheduler, "futures", List.class) instanceof List<?> tasks) {
+            Throwable error = null;
+            for (Object task : tasks.toArray()) { // a copy, because a stop empties the list
+                error = task instanceof Future<?> run ? errorOf(run) : null;
+                if (error == null) {
+                    return null; // one of several concurrent tasks still polls
+                }
+            }
+            return error == null ? null : new Sign("an Error has ended its polling", error);
+        }
+        return null;
+    }
+
+    private static @Nullable Throwable errorOf(Future<?> task) {
+        try {
+            if (task.isDone() && !task.isCancelled()) {
+                task.get();
+            }
+        } catch (ExecutionException ended) {
+            return ended.getCause();
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+        return null;
+    }
+
+    /** By default, FTP and SFTP drop the exception of a failed login, and Camel counts that poll as a good one. */
+    static @Nullable Sign ofLogin(ScheduledPollConsumer poller) {
+        return EndpointInspector.isOf(poller.getEndpoint(), "file.remote")
+                        && Boolean.TRUE.equals(PrivateFields.read(poller, "loggedInWarning", boolean.class))
+                ? new Sign("it cannot connect or log in to its server", null)
+                : null;
+    }
+
+    /** Only a health check may read the error. This one is our own, because the application may have turned Camel's off. */
+    static @Nullable Sign ofLastPoll(ScheduledPollConsumer poller) {
+        if (poller.getErrorCounter() == 0) {
+            return null;
+        }
+        return new ScheduledPollConsumerHealthCheck(poller, "redlock")
+                .call()
+                .getError()
+                .map(error -> new Sign("its last poll failed", error))
+                .orElse(null);
+    }
+
+    static @Nullable Sign ofBroker(Object consumer) {
+        return HAS_JMS && Jms.isReconnecting(consumer) ? new Sign("it cannot connect to its JMS broker", null) : null;
+    }
+
+    /** Leaves out Camel's check of a polling consumer, which is also DOWN until the first poll. */
+    static @Nullable Sign ofHealthCheck(Object consumer) {
+        HealthCheck check = consumer instanceof HealthCheckAware aware ? aware.getHealthCheck() : null;
+        if (check == null || check instanceof ScheduledPollConsumerHealthCheck) {
+            return null;
+        }
+        HealthCheck.Result result = check.call();
+        String message = result.getMessage().map(text -> " (" + text + ")").orElse("");
+        return result.getState() == HealthCheck.State.DOWN
+                ? new Sign(
+                        "the health check of its consumer is DOWN" + message,
+                        result.getError().orElse(null))
+                : null;
+    }
+
+    /** A separate class, so that it is loaded only if camel-jms is present. */
+    private static final class Jms {
+
+        static boolean isReconnecting(Object consumer) {
+            try {
+                return consumer instanceof JmsConsumer jms
+                        && jms.getListenerContainer() instanceof DefaultMessageListenerContainer container
+                        && container.isRecovering();
+            } catch (Exception unreadable) {
+                return false;
+            }
+        }
+    }
+}

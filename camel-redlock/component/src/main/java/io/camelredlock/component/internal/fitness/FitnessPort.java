@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.fitness;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apache.camel.Route;
+
+/** Everything that {@link LeaderFitness} asks of the election of its namespace. No method blocks. */
+public interface FitnessPort {
+
+    String namespace();
+
+    /** The routes that the drain of this namespace waits for. */
+    List<Route> routes();
+
+    /** The fencing token of this member's lease, also while it drains; 0 if it has none. */
+    long term();
+
+    boolean isLeading();
+
+    /** Whether this member leads, and is not closing its input for a move. */
+    boolean takesWork();
+
+    /** Whether this member has stepped down and waits for its work. */
+    boolean isDraining();
+
+    /** The other member that leads, as far as this one knows. */
+    Optional<String> otherLeader();
+
+    /** Whether another member is listed, and no move has been called off a short while ago. */
+    boolean mayMove();
+
+    /** Whether all listeners have seen all changes and have returned. */
+    boolean areListenersSettled();
+
+    boolean isApplicationListenerBusy();
+
+    Duration shutdownTimeout();
+
+    /** Runs the action while the state of the election cannot change. The action must not block. */
+    void atomically(Runnable action);
+
+    /** Steps down, drains, and competes again after the pause. Has no effect unless this member leads. */
+    void resign(Duration pause);
+}

@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.fitness;
+
+import io.camelredlock.component.internal.balance.BalancerCommand;
+import io.camelredlock.component.internal.balance.TakeoverWaitForecast;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.drain.RouteWorkSnapshot;
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.engine.CoalescingTask;
+import io.camelredlock.component.internal.engine.FeatureCounters;
+import io.camelredlock.component.internal.monitor.FailingRoute;
+import io.camelredlock.component.internal.monitor.SafeText;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.camel.Route;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes one namespace away from a leader that lives but cannot work. There are three ways out of such a term:
+ *
+ * <ul>
+ *   <li>A {@link ConsumerWatch} sees a route <i>fail</i>. The {@link ResignationRule} then turns the command of the balancer
+ *       into a move, which fails no exchange and is called off if the drain is slow.
+ *   <li>{@link RouteProgress} finds a route <i>stuck</i>. The member resigns, and after Camel's shutdown timeout the
+ *       {@link HungWork} lets the drain leave the lease to expire.
+ *   <li>An operator <i>abandons</i> the namespace, which leaves the lease to expire at once.
+ * </ul>
+ *
+ * <p>Afterwards the rule makes the member a last resort. The timer thread only triggers the looks at the routes. They ask
+ * the application's consumers, so they run on probe threads, and a health check that hangs hides no stuck route. The
+ * election calls the methods that concern a drain under its lock. Thread-safe.
+ */
+public final class LeaderFitness {
+
+    /** A term that ends because its work hangs. */
+    private record Hang(long term, String reason, long overdueNanos, HungWork work) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderFitness.class);
+    private static final long SHORTEST_LIMIT_MILLIS = 2_000;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** After its timeout, a drain stops the routes. That interrupts some work, and then the lease need not expire. */
+    private static final Duration FORCED_STOP = Duration.ofSeconds(1);
+
+    private final FitnessPort election;
+    private final CamelEngine engine;
+    private final ResignationRule rule;
+    private final Duration healthPeriod;
+    private final CoalescingTask failureLooks = new CoalescingTask("check for failing routes", this::lookForFailures);
+    private final CoalescingTask hangLooks = new CoalescingTask("check for stuck routes", this::lookForHangs);
+    private final Queue<HungWork> leftBehind = new ConcurrentLinkedQueue<>();
+
+    /** Only {@link #failureLooks} uses this map. */
+    private final Map<Route, ConsumerWatch> watches = new HashMap<>();
+
+    private volatile long watchedTerm;
+
+    /** The route that has failed longest comes first. */
+    private volatile List<FailingRoute> failing = List.of();
+
+    private volatile String failure = "";
+
+    /** The term that the member has just handed over for that failure, or -1. */
+    private volatile long failedTerm = -1;
+
+    private volatile @Nullable Hang hang;
+
+    /** The work of the latest drain, which an operator may yet abandon. */
+    private volatile @Nullable HungWork draining;
+
+    /** The limit is that of {@code resignWhenFailing}. With 0, failing routes are only reported. */
+    public LeaderFitness(FitnessPort election, CamelEngine engine, long limitMillis) {
+        this.election = election;
+        this.engine = engine;
+        this.rule = new ResignationRule(TimeUnit.MILLISECONDS.toNanos(limitMillis), new Random(), nanos());
+        this.healthPeriod = Duration.ofSeconds(limitMillis > 0 ? 1 : 5);
+        engine.counters()
+                .prepare(
+                        election.namespace(),
+                        FeatureCounters.Event.FAILING,
+                        FeatureCounters.Event.STUCK,
+                        FeatureCounters.Event.ABANDONED);
+    }
+
+    public static long checkLimit(long millis) {
+        if (millis != 0 && millis < SHORTEST_LIMIT_MILLIS) {
+            throw new IllegalArgumentException("resignWhenFailing " + millis + " must be 0 or at least "
+                    + SHORTEST_LIMIT_MILLIS + " ms, because consumers need time to connect. 30s suits most routes");
+        }
+        return millis;
+    }
+
+    /** Call this about twice a second. */
+    public void trigger() {
+        boolean holds = election.term() != 0;
+        if (holds || watchedTerm != 0) {
+            failureLooks.signal(engine::probe);
+        }
+        if (!leftBehind.isEmpty() || (holds && !progresses().isEmpty())) {
+            hangLooks.signal(engine::probe);
+        }
+    }
+
+    public List<FailingRoute> failingRoutes() {
+        return election.isLeading() && election.term() == watchedTerm ? failing : List.of();
+    }
+
+    public boolean isLastResort() {
+        return rule.isLastResort(nanos());
+    }
+
+    public boolean declines() {
+        return rule.declines(election.isLeading(), nanos());
+    }
+
+    /** Lets the member compete like any other, and takes back the resignation for a stuck route. */
+    public void forgive() {
+        hang = null;
+        rule.forgive(nanos());
+    }
+
+    /** Amends the balancer's command, which is always COMPETE for a member without one. */
+    public BalancerCommand decide(BalancerCommand asked) {
+        boolean mayMove = !failing.isEmpty() && election.mayMove() && !TakeoverWaitForecast.mustWait(engine.redlock());
+        ResignationRule.Situation situation = new ResignationRule.Situation(
+                election.isLeading() ? election.term() : 0,
+                election.isDraining(),
+                election.otherLeader(),
+                engine.redlock().hasQuorum(),
+                mayMove);
+        return rule.decide(asked, situation, nanos());
+    }
+
+    private void lookForFailures() {
+        long term = election.term();
+        if (term != watchedTerm) {
+            watches.values().forEach(ConsumerWatch::close);
+            watches.clear();
+            failing = List.of();
+            watchedTerm = term;
+        }
+        if (!election.takesWork()) {
+            return; // a move suspends the consumers, which then look well
+        }
+        Set<Route> routes =
+                election.routes().stream().filter(this::followsThisLeadership).collect(Collectors.toSet());
+        watches.keySet().retainAll(routes);
+        for (Route route : routes) {
+            watches.computeIfAbsent(route, first -> new ConsumerWatch(first, healthPeriod, nanos()))
+                    .look(nanos());
+        }
+        if (election.takesWork()) {
+            publishFailures(term);
+        }
+    }
+
+    /** Leaves out the routes that count for every namespace, because their own cannot be read. */
+    private boolean followsThisLeadership(Route route) {
+        return RouteNamespaces.stopsWithLeadership(route)
+                && RouteNamespaces.namespacesOf(route).anyMatch(election.namespace()::equals);
+    }
+
+    private void publishFailures(long term) {
+        List<ConsumerWatch> longestFirst = watches.values().stream()
+                .sorted(Comparator.comparingLong(ConsumerWatch::failedNanos).reversed())
+                .toList();
+        List<FailingRoute> found =
+                longestFirst.stream().flatMap(watch -> watch.failure().stream()).toList();
+        failing = found;
+        if (found.isEmpty()) {
+            rule.routesWork(term, nanos());
+        } else {
+            failure = "because " + found.get(0) + " (resignWhenFailing)";
+            rule.routeFails(term, longestFirst.get(0).failedNanos(), nanos());
+        }
+    }
+
+    private List<RouteProgress> progresses() {
+        return election.routes().stream()
+                .flatMap(route -> RouteProgress.of(route).stream())
+                .toList();
+    }
+
+    private void lookForHangs() {
+        long term = election.term();
+        for (RouteProgress progress : term == 0 ? List.<RouteProgress>of() : progresses()) {
+            if (progress.look(term, engine.redlock().hasQuorum(), nanos())) {
+                election.atomically(() -> resignAsStuck(term, "because " + progress.describeHang()));
+            }
+        }
+        leftBehind.forEach(HungWork::reopenSparedRoutes);
+        if (!election.isDraining() && leftBehind.removeIf(work -> !work.runs())) {
+            election.atomically(() -> {
+                if (leftBehind.isEmpty()) {
+                    rule.setHungWork(false);
+                }
+            });
+        }
+    }
+
+    /** A route may also get stuck in a drain that began for another reason. That drain then gets the same end. */
+    private void resignAsStuck(long term, String reason) {
+        if (term == election.term() && !hangs()) {
+            Duration timeout = election.shutdownTimeout();
+            LOG.warn(
+                    "This member gives up '{}' {}. If the work has not ended after {} ms, Camel's shutdown timeout, the lease is left to expire",
+                    name(),
+                    reason,
+                    timeout.toMillis());
+            engine.counters().count(FeatureCounters.Event.STUCK, election.namespace());
+            giveUp(reason, timeout.plus(FORCED_STOP));
+        }
+    }
+
+    /** Steps down for an operator who abandons the namespace. The election must then end the drain. */
+    public void beginAbandoning() {
+        engine.counters().count(FeatureCounters.Event.ABANDONED, election.namespace());
+        giveUp("because an operator abandoned the namespace", Duration.ZERO);
+    }
+
+    private void giveUp(String reason, Duration timeout) {
+        HungWork known = election.isDraining() ? draining : null;
+        HungWork work = known == null ? new HungWork(election) : known;
+        hang = new Hang(election.term(), reason, nanos() + TimeUnit.NANOSECONDS.convert(timeout), work);
+        rule.setHungWork(true);
+        election.resign(PAUSE);
+        leftBehind.add(work);
+    }
+
+    /** Whether the present term ends because its work hangs. */
+    public boolean hangs() {
+        return presentHang().isPresent();
+    }
+
+    private Optional<Hang> presentHang() {
+        return Optional.ofNullable(hang).filter(known -> known.term() == election.term());
+    }
+
+    /** Says why the present term ends; empty unless the reason is that the member cannot work. */
+    public Optional<String> reason(boolean isMove) {
+        return isMove && (rule.wantsOut() || failedTerm == election.term())
+                ? Optional.of(failure)
+                : presentHang().map(Hang::reason);
+    }
+
+    /** Notes that the member has stepped down, before the listeners hear of it. */
+    public void steppedDown(boolean isMove) {
+        draining = new HungWork(election);
+        failedTerm = isMove && rule.wantsOut() ? election.term() : -1;
+        if (failedTerm >= 0) {
+            LOG.warn(
+                    "This member hands '{}' over {}. For a while it leads again only if no other member does",
+                    name(),
+                    failure);
+            engine.counters().count(FeatureCounters.Event.FAILING, election.namespace());
+            rule.handedOver(nanos());
+        }
+    }
+
+    /** Corrects a reading of the drain if a route is stuck. May block. */
+    public RouteWorkSnapshot review(RouteWorkSnapshot reading) {
+        return presentHang()
+                .map(known -> known.work().review(reading, nanos() - known.overdueNanos() >= 0))
+                .orElse(reading);
+    }
+
+    /** Notes that the drain is about to leave the lease to expire. */
+    public void leaseIsLeft() {
+        presentHang().ifPresent(known -> {
+            LOG.warn(
+                    "This member leaves the lease of '{}' to expire {}. Its work may still run beside the next leader. Restart this member if that work never ends",
+                    name(),
+                    known.reason());
+            rule.leaseExpiresBy(nanos() + engine.redlock().options().ttl().toNanos());
+            known.work().closeInput(engine::probe);
+        });
+    }
+
+    private String name() {
+        return SafeText.line(election.namespace());
+    }
+
+    private long nanos() {
+        return engine.redlock().ticker().nanos();
+    }
+}

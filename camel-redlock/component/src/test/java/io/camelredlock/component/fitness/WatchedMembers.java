@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.fitness;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.Internals;
+import io.camelredlock.component.ManagedRedlockView;
+import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.component.RedlockClusterEvent;
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.fixture.FlakyDatabase;
+import io.camelredlock.component.fixture.TestMember;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.fixture.TwoMembers;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.camel.CamelContext;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.spi.CamelEvent;
+import org.apache.camel.spi.RoutePolicy;
+import org.apache.camel.support.EventNotifierSupport;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Two members with a short ttl and a database each, and what an operator sees of the first. */
+abstract class WatchedMembers extends TwoMembers {
+
+    /** The ways to put a route under a leadership. */
+    enum Setup {
+        MASTER,
+        POLICY,
+        /** Under {@code master:}, with a as the preferred member and b as its standby. */
+        BALANCED
+    }
+
+    final MeterRegistry meters = new SimpleMeterRegistry();
+    final List<String> losses = new CopyOnWriteArrayList<>();
+    FlakyDatabase databaseOfA;
+    FlakyDatabase databaseOfB;
+    RedlockAdmin admin;
+    private final Map<CamelContext, ClusteredRoutePolicy> policies = new HashMap<>();
+    private Setup setup = Setup.MASTER;
+
+    @BeforeEach
+    void watchMembers() {
+        shortenTtl();
+        databaseOfA = FlakyDatabase.of(a.context);
+        databaseOfB = FlakyDatabase.of(b.context);
+        admin = new RedlockAdmin(a.context, null, "a test");
+        a.context.getRegistry().bind("meters", meters);
+        a.context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {
+            @Override
+            public void notify(CamelEvent event) {
+                if (event instanceof RedlockClusterEvent ours && ours.getKind() == RedlockClusterEvent.Kind.LOST) {
+                    losses.add(ours.getDetail());
+                }
+            }
+        });
+    }
+
+    void use(Setup chosen) {
+        setup = chosen;
+        if (chosen == Setup.BALANCED) {
+            a.service.setBalance(true);
+            b.service.setBalance(true);
+            b.service.setWeight(0);
+        }
+    }
+
+    /** Begins a route of the namespace "orders". All routes of a member share one ClusteredRoutePolicy. */
+    RouteDefinition from(RouteBuilder builder, String id, String uri, RoutePolicy... more) throws Exception {
+        if (setup != Setup.POLICY) {
+            return builder.from("master:orders:" + uri).routeId(id).routePolicy(more);
+        }
+        policies.putIfAbsent(builder.getContext(), ClusteredRoutePolicy.forNamespace("orders"));
+        return builder.from(uri)
+                .routeId(id)
+                .routePolicy(policies.get(builder.getContext()))
+                .routePolicy(more);
+    }
+
+    void startPolling(TestMember member) throws Exception {
+        member.route(TestRoutes.of(
+                        r -> from(r, "work", FlakyDatabase.POLL).process(journal.step(member.context.getName()))))
+                .start();
+    }
+
+    /** Blocks like a read from a silent socket, which no interrupt ends. */
+    void hang(String who) {
+        journal.write(who + " hangs");
+        while (workMayEnd.getCount() > 0) {
+            try {
+                workMayEnd.await();
+            } catch (InterruptedException ignored) {
+                journal.write(who + " ignores an interrupt");
+            }
+        }
+    }
+
+    static RedlockLeadershipPolicy stuckAfter(long millis) {
+        RedlockLeadershipPolicy policy = new RedlockLeadershipPolicy();
+        policy.setResignWhenStuck(millis);
+        return policy;
+    }
+
+    void awaitEntry(String entry) {
+        await(entry).atMost(PATIENCE).until(() -> journal.has(entry));
+    }
+
+    void assertKeepsLease(int seconds) {
+        long term = a.peek("orders").fencingToken().orElseThrow();
+        await().during(Duration.ofSeconds(seconds))
+                .atMost(PATIENCE)
+                .failFast(() -> viewOfA().getFencingToken() != term)
+                .until(() -> true);
+    }
+
+    ManagedRedlockView viewOfA() {
+        return Internals.mbeanOf(a.peek("orders"));
+    }
+
+    double resignations(String reason) {
+        return meters.get("redlock.leader.resignations")
+                .tags("namespace", "orders", "reason", reason)
+                .functionCounter()
+                .count();
+    }
+}
