@@ -20,7 +20,8 @@ public final class Releases {
             "0.3.0", "fffd53b9e3fb609943737c6ce954ffb0428cc1e3",
             "0.4.0", "6f88bf561eaa05e06d0734834678df7d6f742872",
             "0.5.0", "90cb39124963508b4aac180a6dcf2563af828c6a",
-            "0.6.0", "9f96015379d77d89b8d0d08182a84d60e943fa0e"));
+            "0.6.0", "9f96015379d77d89b8d0d08182a84d60e943fa0e",
+            "0.7.0", "650ab50f3070bc67310acc84603e2f338e48b07f"));
 
     private Releases() {}
 
