@@ -53,10 +53,9 @@ public final class LeaderElection {
     private volatile @Nullable LeadershipTerm latest;
 
     /**
-     * The fencing token of the latest term if every earlier leader had released, and otherwise 0. The Camel component reads this field
-     * by its name, to start routes at once. A getter would be public API for ever.
+     * The fencing token of the latest term if every earlier leader had released, and otherwise 0. The component of 0.7.0
+     * reads this field by its name.
      */
-    @SuppressWarnings("UnusedVariable")
     private volatile long tokenAfterRelease;
 
     private @Nullable LeadershipTerm begun;
@@ -166,6 +165,15 @@ public final class LeaderElection {
     public OptionalLong heldFencingToken() {
         LeadershipTerm last = latest;
         return last == null || !last.isLeading() ? OptionalLong.empty() : last.fencingToken();
+    }
+
+    /**
+     * Returns whether the nodes have proved that every earlier leader had released its lease before the term with this token began.
+     * A framework may then start the leader's work without a margin for the last work of its predecessor. The answer is false after
+     * an expiry, without such proof, and for any term but this member's latest. It does not say whether the member still leads.
+     */
+    public boolean followsRelease(long fencingToken) {
+        return fencingToken != 0 && fencingToken == tokenAfterRelease;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.config.LogEscaping;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -34,14 +35,35 @@ public final class LockTakenException extends RedlockException {
                         .orElse("Raise timeout, or try again later");
     }
 
-    /** Camel's error handler also adds the failures of earlier attempts, which say nothing about the holder. */
+    /**
+     * Replaces the advice at the end of the message, for a framework that knows what delays the holder. It adds the text as a
+     * suppressed {@link TimeoutException}. The message keeps the first advice that it is given.
+     */
+    public void advise(String advice) {
+        addSuppressed(new Advice(Objects.requireNonNull(advice, "advice")));
+    }
+
+    /**
+     * Camel's error handler also adds the failures of earlier attempts, which say nothing about the holder. The starter of 0.7.0
+     * gives its advice in a class of its own.
+     */
     private static boolean isOurAdvice(Throwable suppressed) {
-        return suppressed instanceof TimeoutException
-                && suppressed.getClass().getName().startsWith("io.camelredlock.");
+        return suppressed instanceof Advice
+                || (suppressed instanceof TimeoutException
+                        && suppressed.getClass().getName().startsWith("io.camelredlock."));
     }
 
     /** Returns the id of the member that held the lock; empty for permits, and if the nodes named no member. */
     public Optional<String> holder() {
         return Optional.ofNullable(holder);
+    }
+
+    private static final class Advice extends TimeoutException {
+
+        private static final long serialVersionUID = 1L;
+
+        Advice(String text) {
+            super(text);
+        }
     }
 }

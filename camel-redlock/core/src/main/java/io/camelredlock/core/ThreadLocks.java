@@ -22,7 +22,7 @@ public interface ThreadLocks {
         Lease lease();
 
         /**
-         * Runs the work. Its signal also fires at {@link ThreadLocks#drain}.
+         * Runs the work. Its signal also fires at {@link ThreadLocks#beginStop} and {@link ThreadLocks#drain}.
          *
          * @throws LeaseLostException if the lease was lost before the work returned, or if the work has seen its signal fire
          */
@@ -58,9 +58,16 @@ public interface ThreadLocks {
      *
      * @param lease the lease
      * @param idle completes when the host's own work under the lease has ended
-     * @param giveBack runs once, on a thread that may block
+     * @param giveBack runs once, on a thread that may block; a {@link LoanReturn} if the host may stop waiting for the borrower
      */
     record Loan(Lease lease, CompletionStage<?> idle, Runnable giveBack) {}
+
+    /** The {@link Loan#giveBack} of a host that may stop waiting for the borrower, as a route does at a timeout. */
+    interface LoanReturn extends Runnable {
+
+        /** Completes if the host stops waiting. The signal of the borrower's work then fires, while the lease goes on. */
+        CompletionStage<?> lenderStoppedWaiting();
+    }
 
     /** Sets the host, unless the engine has one. */
     void attach(Host host);
@@ -82,6 +89,15 @@ public interface ThreadLocks {
 
     /** Lets {@link #drain} wait for the work under a lease that nobody re-enters. The caller releases the lease. */
     Entry track(Lease lease);
+
+    /**
+     * Begins the stop of an application that has work left, such as the queue of an executor. It fires the signals of the running
+     * calls, waits for those calls until the timeout, and ends the engine's elections. A call that outlasts the timeout keeps its lease.
+     *
+     * <p>Later calls still get their locks until {@link #drain}. So that loops end, the engine refuses a thread whose work has seen
+     * its signal fire, and one that has waited for another member for one ttl.
+     */
+    default void beginStop(Duration timeout) {}
 
     /**
      * Prepares {@link Redlock#close}: refuses new calls, fires the signals of running ones, and waits for them. The leases of

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reaches state for which Camel has no getter or setter. List each field in {@code reflect-config.json}, for native images.
+ * Reaches state for which Camel or Spring has no getter or setter. List each field in {@code reflect-config.json}, for native images.
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
@@ -82,10 +82,11 @@ public final class PrivateFields {
         return switch (field) {
             case "delegatedConsumer", "view" ->
                 "master: routes cannot finish their running exchanges at a stop or a move, nor retry a failed start";
-            case "this$0", "leaderPool", "service", "budget", "latch", "tokenAfterRelease" ->
+            case "this$0", "leaderPool", "service", "budget", "latch" ->
                 "master: routes start a second after each hand-over";
             case "namespace" ->
                 "every namespace waits for the routes of all ClusteredRoutePolicies before it is released";
+            case "transactionActive" -> "a lock that is kept until a commit also waits for the afterCommit callbacks";
             default -> "health and resignWhenIdle may misjudge which routes are idle";
         };
     }

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.engine;
 
 import io.camelredlock.component.internal.options.Durations;
-import io.camelredlock.core.Redlock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +35,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The waits of all these methods and of all engines use up one timeout: Camel's, or Spring's if the application has set a
  * shorter one. They skip a thread that the stop itself blocks, and {@link StoppedRouteSendRefusal} keeps a send from blocking one.
+ *
+ * <p>An engine that the application declares as a Spring bean belongs to no Camel context. The starter's {@code EngineBeanStop}
+ * carries out steps 5 to 7 for it, so a change to those steps belongs there too.
  */
 public final class GracefulStop {
 
@@ -131,7 +132,7 @@ public final class GracefulStop {
                 .whenUnneeded(() -> laterEnd.filter(end -> !end.isDone())
                         .ifPresentOrElse(
                                 end -> {
-                                    awaitCalls(engine, timeout, left -> awaitRunningCalls(engine.redlock(), left));
+                                    awaitCalls(engine, timeout, engine.redlock().threadLocks()::beginStop);
                                     end.whenComplete((ended, never) -> finish.run());
                                 },
                                 finish));
@@ -149,14 +150,6 @@ public final class GracefulStop {
             endOfSpring = context.getRegistry().lookupByNameAndType(END_OF_SPRING, CompletableFuture.class);
         }
         return Optional.ofNullable(endOfSpring);
-    }
-
-    /**
-     * Waits for the locked calls that run now. Unlike {@code ThreadLocks.drain}, it admits later calls. That is no
-     * public API of core, hence the cast.
-     */
-    private static void awaitRunningCalls(Redlock engine, Duration timeout) {
-        ((LongConsumer) engine.threadLocks()).accept(timeout.toNanos());
     }
 
     private void awaitCalls(CamelEngine engine, Duration timeout, Consumer<Duration> wait) {

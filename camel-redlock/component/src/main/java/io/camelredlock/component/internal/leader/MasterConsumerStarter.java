@@ -154,8 +154,7 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
 
     private boolean followsRelease(OptionalLong term) {
         return election.get()
-                .map(known -> PrivateFields.read(known, "tokenAfterRelease", long.class))
-                .filter(token -> term.isPresent() && token.equals(term.getAsLong()))
+                .filter(known -> term.isPresent() && known.followsRelease(term.getAsLong()))
                 .isPresent();
     }
 

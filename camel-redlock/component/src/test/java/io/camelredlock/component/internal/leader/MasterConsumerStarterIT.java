@@ -127,7 +127,10 @@ final class MasterConsumerStarterIT extends TwoMembers {
         assertThat(PluginHelper.getTaskManagerRegistry(a.context.getCamelContextExtension())
                         .getTasks())
                 .isEmpty();
-        assertThat(log.text()).doesNotContain("more budget", "supported Camel release");
+        assertThat(log.text().lines())
+                .as("warnings of anything but the failure that the test has caused")
+                .filteredOn(line -> line.contains("WARN") || line.contains("ERROR"))
+                .allMatch(line -> line.contains("the source is down"));
     }
 
     private void startRoute(int failures) throws Exception {

@@ -3,6 +3,7 @@ package io.camelredlock.core.internal.hold;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.ThreadLocks;
 import io.camelredlock.core.Work;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.listener.UserCallbacks;
@@ -99,9 +100,13 @@ final class ThreadHold {
      * waiting for the borrower.
      */
     void lentBy(Runnable giveBack) {
-        deserted = giveBack instanceof Supplier<?> lender && lender.get() instanceof CompletionStage<?> stage
-                ? Optional.of(stage.toCompletableFuture())
-                : Optional.empty();
+        if (giveBack instanceof ThreadLocks.LoanReturn loan) {
+            deserted = Optional.of(loan.lenderStoppedWaiting().toCompletableFuture());
+        } else if (giveBack instanceof Supplier<?> lender && lender.get() instanceof CompletionStage<?> stage) {
+            deserted = Optional.of(stage.toCompletableFuture()); // from the component of 0.7.0
+        } else {
+            deserted = Optional.empty();
+        }
     }
 
     /** Lets the signal of the work fire if the lender stops waiting for it. */

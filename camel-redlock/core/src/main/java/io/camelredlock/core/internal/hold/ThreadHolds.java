@@ -280,15 +280,16 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
         return entries.enter(hold, ThreadHold.Need.CALL, notePlain(lease)).orElseThrow();
     }
 
-    /**
-     * The first phase of a stop: waits this many nanoseconds for the calls that run now, and ends the elections. Unlike
-     * {@link #drain}, it still admits new calls. Only our own modules call it, and through an interface of the JDK, so that it does
-     * not become public API.
-     */
+    @Override
+    public void beginStop(Duration timeout) {
+        entries.awaitRunning(timeout);
+        endElections.run();
+    }
+
+    /** The component and the starter of 0.7.0 begin the stop in this way. A newer test kit can put this core under them. */
     @Override
     public void accept(long timeoutNanos) {
-        entries.awaitRunning(Duration.ofNanos(timeoutNanos));
-        endElections.run();
+        beginStop(Duration.ofNanos(timeoutNanos));
     }
 
     @Override

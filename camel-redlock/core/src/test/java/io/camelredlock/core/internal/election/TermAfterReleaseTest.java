@@ -101,6 +101,12 @@ class TermAfterReleaseTest {
 
     private static void assertFollowsRelease(LeaderElection leader, boolean expected) {
         long token = leader.fencingToken().orElseThrow();
-        assertThat(leader).extracting("tokenAfterRelease").isEqualTo(expected ? token : 0L);
+        assertThat(leader.followsRelease(token)).isEqualTo(expected);
+        assertThat(leader.followsRelease(token - 1)).as("another term").isFalse();
+        assertThat(leader.followsRelease(0)).as("no term").isFalse();
+        assertThat(leader)
+                .as("as the component of 0.7.0 reads it")
+                .extracting("tokenAfterRelease")
+                .isEqualTo(expected ? token : 0L);
     }
 }

@@ -3,14 +3,9 @@ package io.camelredlock.core.internal.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
 import io.camelredlock.core.Environment;
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.VirtualTime;
@@ -18,9 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.Lock;
@@ -37,41 +30,6 @@ class DeadOwnerTest {
             List.of(node),
             RedlockOptions.builder().ttl(TTL).takeover(Takeover.CLASSIC).build(),
             new Environment(time, time, Runnable::run, new Random(1), () -> {}));
-
-    /** Agrees to everything at once, so that a thread of its own can lock in virtual time. */
-    private static final class PromptNode implements Node {
-        private final List<Verb> executed = new ArrayList<>();
-
-        @Override
-        public String name() {
-            return "node";
-        }
-
-        @Override
-        public void start(NodeListener listener) {}
-
-        @Override
-        public Optional<Answer> submit(Call call) {
-            executed.add(call.command().verb());
-            call.begin();
-            call.answer(Answer.granted(List.of(1L)));
-            return Optional.empty();
-        }
-
-        @Override
-        public void watch(Resource resource) {}
-
-        @Override
-        public void unwatch(Resource resource) {}
-
-        @Override
-        public String condition() {
-            return "ok";
-        }
-
-        @Override
-        public void close() {}
-    }
 
     private long extensions() {
         return node.executed.stream().filter(Verb.EXTEND::equals).count();

@@ -139,9 +139,14 @@ public final class JedisNode implements Node {
                         locator.remark(),
                         peers.differences(),
                         health.evictions().remark(),
-                        locator.failoverWarning()) // last, because the engine's fail-over check reads it to the end
+                        locator.failoverWarning()) // last, for an engine that finds it here by its first words
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
+    }
+
+    @Override
+    public String failoverWarning() {
+        return locator.failoverWarning();
     }
 
     @Override

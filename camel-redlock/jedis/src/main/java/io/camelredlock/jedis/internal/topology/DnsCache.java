@@ -64,8 +64,8 @@ record DnsCache(int seconds, String setting, String remedy) {
     }
 
     /**
-     * What goes wrong if this name moves; empty if nothing does, or if the user has not said that it may move. The engine finds the text
-     * among the node's remarks by its first words, and adds it to the fail-over check.
+     * What goes wrong if this name moves; empty if nothing does, or if the user has not said that it may move. The engine adds the text
+     * to the fail-over check.
      */
     String warning(String host, @Nullable Duration addressLag, RedlockOptions engine) {
         if (addressLag == null

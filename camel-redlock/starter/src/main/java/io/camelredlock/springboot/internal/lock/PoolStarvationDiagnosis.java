@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,19 +35,6 @@ final class PoolStarvationDiagnosis {
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     private final Set<Holder> late = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
-
-    /**
-     * The advice that a failed call gets. It needs a class of ours, because {@link LockTakenException} takes its advice
-     * from no other.
-     */
-    private static final class Standstill extends TimeoutException {
-
-        private static final long serialVersionUID = 1L;
-
-        Standstill(String cause) {
-            super(cause);
-        }
-    }
 
     /** A call that waits for a lock. It is created on the thread that waits. */
     private static final class Waiter {
@@ -103,7 +89,7 @@ final class PoolStarvationDiagnosis {
         } catch (LockTakenException taken) {
             String cause = waiter.cause;
             if (cause != null) {
-                taken.addSuppressed(new Standstill(cause));
+                taken.advise(cause);
             }
             throw taken;
         } finally {

@@ -37,8 +37,8 @@ final class WithLockAutoConfiguration {
     }
 
     @Bean
-    static EngineBeanPostProcessor redlockOwnEngines(ConfigurableListableBeanFactory beans, Environment environment) {
-        return new EngineBeanPostProcessor(beans, environment);
+    static EngineBeanStop redlockOwnEngines(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new EngineBeanStop(beans, environment);
     }
 
     /** Comes just before the transaction, so that a call which Spring Security refuses takes no lock. */

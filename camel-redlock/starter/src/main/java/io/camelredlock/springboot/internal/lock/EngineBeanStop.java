@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -24,8 +23,14 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskExecutor;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Gives a {@link Redlock} bean that Spring closes the orderly stop and the warnings that Camel's engines have. */
-record EngineBeanPostProcessor(ConfigurableListableBeanFactory beans, Environment environment)
+/**
+ * Carries out the graceful stop of a {@link Redlock} bean that Spring closes, as the component's {@code GracefulStop} does for Camel's
+ * engines. When Spring is about to destroy the bean, this waits for the locked calls that run, destroys the executors while their
+ * last tasks can still get locks, and waits for the remaining calls. Spring then closes the engine.
+ *
+ * <p>It also tells the engine about Spring's transactions, for the warnings that Camel's engines have.
+ */
+record EngineBeanStop(ConfigurableListableBeanFactory beans, Environment environment)
         implements DestructionAwareBeanPostProcessor {
 
     private static final Duration SPRINGS_DEFAULT = Duration.ofSeconds(30);
@@ -52,7 +57,7 @@ record EngineBeanPostProcessor(ConfigurableListableBeanFactory beans, Environmen
                     .orElse(SPRINGS_DEFAULT);
             if (SpringCloseSignal.hasBegun(beans) && beans instanceof DefaultSingletonBeanRegistry singletons) {
                 long began = clock.nanos();
-                ((LongConsumer) locks).accept(timeout.toNanos()); // unlike drain, this admits later calls
+                locks.beginStop(timeout);
                 timeout = timeout.minusNanos(clock.nanos() - began);
                 beansToOutlast(name).forEach(singletons::destroySingleton);
             }
