@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.transaction;
 
-import java.lang.reflect.Field;
+import io.camelredlock.component.internal.camel.PrivateFields;
 import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ReflectionUtils;
 
 /** Asks Spring for the transaction of the calling thread. The JVM loads this class only if the application has spring-tx. */
 final class SpringTransactions {
 
     private static final ThreadLocal<@Nullable Reporter> CURRENT = new ThreadLocal<>();
+
+    /** These are names, because the application may lack either class. */
+    private static final Set<String> DATABASE_RESOURCES = Set.of(
+            "org.springframework.jdbc.datasource.ConnectionHolder", "org.springframework.orm.jpa.EntityManagerHolder");
 
     private SpringTransactions() {}
 
@@ -72,9 +78,10 @@ final class SpringTransactions {
      * Whether the transaction is a local one of JDBC or JPA. Only their managers set this flag, which has no public
      * getter. Without it, a kept lock waits for the afterCommit callbacks however long they take.
      */
-    private static boolean hasLocalTransaction(Object resource) {
-        Field flag = ReflectionUtils.findField(resource.getClass(), "transactionActive", boolean.class);
-        return flag != null && flag.trySetAccessible() && Boolean.TRUE.equals(ReflectionUtils.getField(flag, resource));
+    static boolean hasLocalTransaction(Object resource) {
+        return Stream.<Class<?>>iterate(resource.getClass(), Objects::nonNull, Class::getSuperclass)
+                        .anyMatch(type -> DATABASE_RESOURCES.contains(type.getName()))
+                && Boolean.TRUE.equals(PrivateFields.read(resource, "transactionActive", boolean.class));
     }
 
     /** Passes Spring's callbacks on to one transaction. */
