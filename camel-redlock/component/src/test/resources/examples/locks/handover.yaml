@@ -5,12 +5,15 @@
       steps:
         - to: "redlock:parcels?lockName=parcel-${header.parcel}"
         - to: "bean:work"
-        - to: "redlock:parcels?lockName=parcel-${header.parcel}&operation=handover&handoverTtl=8s"
+        - to: "redlock:parcels?lockName=parcel-${header.parcel}&operation=handover"
         - to: "jms:pack"
 - route:
     id: pack
     from:
-      uri: "jms:pack"
+      uri: "jms:pack?transacted=true"
       steps:
-        - to: "redlock:parcels?lockName=parcel-${header.parcel}&operation=adopt"
-        - to: "bean:work"
+        - to: "redlock:parcels?lockName=parcel-${header.parcel}&operation=adoptOrAcquire"
+        - filter:
+            simple: "${header.CamelRedlockAdopted} == true || ${bean:parcels.isUnpacked} == true"
+            steps:
+              - to: "bean:work"

@@ -4,7 +4,10 @@ package io.camelredlock.component;
 import org.apache.camel.RuntimeCamelException;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when an exchange cannot adopt a lease from another process. A redelivery fails in the same way. */
+/**
+ * Thrown when an exchange cannot adopt a lease from another process. A redelivery fails in the same way, so use
+ * {@link RedlockOperation#adoptOrAcquire} behind a queue.
+ */
 public final class HandoverRefusedException extends RuntimeCamelException {
 
     private static final long serialVersionUID = 1L;
@@ -21,7 +24,7 @@ public final class HandoverRefusedException extends RuntimeCamelException {
         OTHER_RESOURCE,
         /** Another holder has adopted the lease or acquired the lock. A duplicate message causes this. */
         TAKEN,
-        /** The lease has ended: it was adopted and released, or not adopted in time. */
+        /** The lease has ended: it was adopted and released, or not adopted in time, or Redis has lost it. */
         EXPIRED
     }
 

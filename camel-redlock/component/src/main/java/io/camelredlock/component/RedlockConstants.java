@@ -41,6 +41,13 @@ public final class RedlockConstants {
 
     @Metadata(
             label = "producer",
+            description =
+                    "Whether adoptOrAcquire has continued the sender's lease. If false, another holder may have come between, and the message may be a duplicate.",
+            javaType = "boolean")
+    public static final String ADOPTED = "CamelRedlockAdopted";
+
+    @Metadata(
+            label = "producer",
             description = "The name of the lock, a list of several names, or the namespace of a consumer.",
             javaType = "Object")
     public static final String RESOURCE = "CamelRedlockResource";

@@ -87,7 +87,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
     @UriParam(
             label = "producer",
             description =
-                    "How long to wait for the lock. Defaults to the timeout of the engine; tryAcquire makes one attempt, and oncePerTick has no limit.",
+                    "How long to wait for the lock. Defaults to the timeout of the engine; tryAcquire makes one attempt, and oncePerTick has no limit. A handover waits this long for Redis; in an InOut exchange, only if it is set.",
             javaType = "java.time.Duration")
     private @Nullable Long timeout;
 

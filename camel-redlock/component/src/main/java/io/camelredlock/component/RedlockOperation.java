@@ -18,5 +18,10 @@ public enum RedlockOperation {
     /** Continues a lease that another process has handed over. */
     adopt,
     /** Lets one member run each tick of a schedule, and ends the route on the others when the tick has finished. */
-    oncePerTick
+    oncePerTick,
+    /**
+     * Adopts a handed-over lease, or acquires all its resources if it has ended or Redis is unreachable. The header
+     * {@link RedlockConstants#ADOPTED} says which happened.
+     */
+    adoptOrAcquire
 }

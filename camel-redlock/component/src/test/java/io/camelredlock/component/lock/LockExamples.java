@@ -75,11 +75,12 @@ enum LockExamples {
             from("direct:pick")
                     .to("redlock:parcels?lockName=parcel-${header.parcel}")
                     .to("bean:work")
-                    .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=handover&handoverTtl=8s")
+                    .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=handover")
                     .to("jms:pack");
 
-            from("jms:pack")
-                    .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=adopt")
+            from("jms:pack?transacted=true")
+                    .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=adoptOrAcquire")
+                    .filter(simple("${header.CamelRedlockAdopted} == true || ${bean:parcels.isUnpacked} == true"))
                     .to("bean:work");
         }
     }),

@@ -11,6 +11,7 @@ import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.apache.camel.main.Main;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -75,6 +77,7 @@ final class LockExamplesIT {
     @BeforeEach
     void configure(RedisNodes nodes) {
         main.setInitialProperties(Map.of("camel.component.redlock.nodes", nodes.addresses()));
+        main.bind("parcels", new Parcels(journal));
     }
 
     @AfterEach
@@ -106,6 +109,37 @@ final class LockExamplesIT {
         await().atMost(PATIENCE).until(() -> !journal.entries().isEmpty());
         assertThat(journal.entries())
                 .containsOnly(LOCKED.getOrDefault(example, List.of()).toString());
+    }
+
+    /** The stored state of the example that hands over. */
+    public record Parcels(Journal journal) {
+
+        public boolean isUnpacked() {
+            boolean isUnpacked = !journal.has("packs");
+            journal.write(isUnpacked ? "finds it unpacked" : "finds it packed");
+            return isUnpacked;
+        }
+    }
+
+    @Test
+    void aParcelIsPackedOnceAlthoughAttemptsFailBeforeAndAfterTheWork() throws Exception {
+        Iterator<String> attempts =
+                List.of("fails early", "packs", "packs again").iterator();
+        main.bind("jms", BROKER.component());
+        main.bind("work", (Processor) exchange -> {
+            if ("pack".equals(exchange.getFromRouteId())) {
+                journal.write(attempts.next());
+                throw new IllegalStateException("so that the message comes again");
+            }
+        });
+        main.configure().withRoutesIncludePattern("classpath:examples/locks/handover.yaml");
+        main.start();
+        BROKER.awaitConsumer("pack");
+
+        main.getCamelTemplate().sendBodyAndHeader("direct:pick", "a thing", "parcel", 5);
+
+        await().atMost(PATIENCE).until(() -> journal.entries().size() >= 4);
+        assertThat(journal.entries()).containsExactly("fails early", "finds it unpacked", "packs", "finds it packed");
     }
 
     private void strikeTheHour() throws SchedulerException {

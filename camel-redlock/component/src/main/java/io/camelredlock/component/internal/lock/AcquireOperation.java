@@ -53,7 +53,7 @@ record AcquireOperation(ComponentLocks locks, LockSettings settings, Executor re
         return acquire(call, request, exchange);
     }
 
-    private StepResult.Pending acquire(LockStepParameters call, LeaseRequest request, Exchange exchange) {
+    StepResult.Pending acquire(LockStepParameters call, LeaseRequest request, Exchange exchange) {
         Optional<ExchangeLock> held = reentry().held(call, exchange).filter(ExchangeLock::isPlainLock);
         if (held.isPresent()) {
             return takeTurn(call, request, held.get(), exchange);

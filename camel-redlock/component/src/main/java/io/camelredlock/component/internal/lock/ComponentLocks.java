@@ -122,7 +122,7 @@ public final class ComponentLocks {
         "CollectionUndefinedEquality", // futures compare by identity
         "FutureReturnValueIgnored" // the caller handles the failure
     })
-    CompletableFuture<Optional<Lease>> untilStop(CompletableFuture<Optional<Lease>> acquiring) {
+    <T> CompletableFuture<T> untilStop(CompletableFuture<T> acquiring) {
         waiting.add(acquiring);
         acquiring.whenComplete((lease, failure) -> waiting.remove(acquiring));
         return acquiring;

@@ -13,12 +13,13 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Resource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePattern;
 import org.apache.camel.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -28,30 +29,70 @@ import org.jspecify.annotations.Nullable;
  */
 record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
+    /** A running attempt to adopt, with all resources of its string. */
+    record Adoption(List<String> resources, CompletableFuture<Lease> lease) {
+
+        @SuppressWarnings("FutureReturnValueIgnored") // a failed adoption has nothing to release
+        void giveUp() {
+            lease.thenAccept(Lease::releaseAsync);
+        }
+    }
+
     /** Ends the lease in this process and puts the hand-over string into the message. */
     StepResult.Pending handOver(LockStepParameters call, Exchange exchange) throws LockNotHeldException {
         ExchangeLock lock = locks.require(call.resources(), exchange);
         LockRules.refuseHandover(lock);
         LockRules.refusePart(call.resources(), lock);
+        if (call.handoverTtl() != null) { // a header may have set it
+            LockRules.checkHandoverTtl(call.handoverTtl().toMillis(), locks.redlock());
+        }
         Duration ttl = Objects.requireNonNullElse(call.handoverTtl(), call.ttl(locks.redlock()));
-        CompletionStage<String> handing = lock.handOver(ttl);
-        return new StepResult.Pending(handing.thenApplyAsync(
-                text -> given -> {
-                    ExchangeLocks.remove(lock, given);
-                    ResultHeaders.begin(given, lock.lease().resources());
-                    put(text, call.handoverHeader(), given.getMessage());
-                },
-                resultThreads));
+        HandoverWait wait = new HandoverWait(locks, lock, ttl, waitForRedis(call, exchange), exchange);
+        return new StepResult.Pending(
+                wait.attempt()
+                        .handleAsync(
+                                (text, failure) -> given -> {
+                                    if (failure != null) {
+                                        throw ExchangeResumer.cause(failure);
+                                    }
+                                    ExchangeLocks.remove(lock, given);
+                                    ResultHeaders.begin(given, lock.lease().resources());
+                                    put(text, call.handoverHeader(), given.getMessage());
+                                },
+                                resultThreads),
+                wait::cancel);
+    }
+
+    /** Somebody awaits the reply to an InOut exchange, so it waits only if the step says for how long. */
+    private Duration waitForRedis(LockStepParameters call, Exchange exchange) {
+        boolean isAwaited = exchange.getPattern() == ExchangePattern.InOut;
+        return Objects.requireNonNullElse(
+                call.timeout(),
+                isAwaited ? Duration.ZERO : locks.redlock().options().timeout());
     }
 
     /** Continues a handed-over lease as a lock of this exchange. */
     StepResult.Pending adopt(LockStepParameters call, Exchange exchange) {
-        locks.redlock().check(call.request(locks.redlock(), settings));
-        LockRules.refuseScopeOfOneCall(settings, exchange);
-        CompletionStage<Lease> adopting = adopting(call, take(call.handoverHeader(), exchange.getMessage()));
+        checkedRequest(call, exchange);
+        Adoption adoption;
+        try {
+            adoption = beginAdoption(
+                    call, exchange.getMessage(), locks.redlock().options().timeout());
+        } finally {
+            // The string must reach neither other systems nor later steps.
+            exchange.getMessage().removeHeader(call.handoverHeader());
+        }
         return new StepResult.Pending(
-                adopting.handleAsync((lease, failure) -> adopted(call, lease, failure), resultThreads),
-                () -> adopting.thenAccept(Lease::releaseAsync));
+                adoption.lease().handleAsync((lease, failure) -> adopted(call, lease, failure), resultThreads),
+                adoption::giveUp);
+    }
+
+    /** Refuses a step that could not hold the lease, before it uses the string up. */
+    LeaseRequest checkedRequest(LockStepParameters call, Exchange exchange) {
+        LeaseRequest request = call.request(locks.redlock(), settings);
+        locks.redlock().check(request);
+        LockRules.refuseScopeOfOneCall(settings, exchange);
+        return request;
     }
 
     private static void put(String text, String header, Message message) {
@@ -62,9 +103,8 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         }
     }
 
-    /** Removes the header, so that it reaches neither other systems nor later steps. */
-    private String take(String header, Message message) {
-        Object carried = header.isEmpty() ? message.getBody() : message.removeHeader(header);
+    private static String read(String header, Message message) {
+        Object carried = header.isEmpty() ? message.getBody() : message.getHeader(header);
         String text = message.getExchange().getContext().getTypeConverter().convertTo(String.class, carried);
         if (text == null || text.isBlank()) {
             String place = header.isEmpty() ? "the body" : "header " + header;
@@ -73,16 +113,26 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         return text;
     }
 
-    private CompletionStage<Lease> adopting(LockStepParameters call, String text) {
-        AtomicBoolean read = new AtomicBoolean();
+    /**
+     * Sends the string of the message to the nodes.
+     *
+     * @param forAdmission how long to wait until a roll call has admitted this member
+     * @throws HandoverRefusedException if the string is missing, damaged, foreign or of another lock
+     */
+    Adoption beginAdoption(LockStepParameters call, Message message, Duration forAdmission) {
+        String text = read(call.handoverHeader(), message);
+        List<String> names = new ArrayList<>();
         try {
-            return locks.redlock().adoptAsync(text, handed -> {
-                read.set(true);
-                return holdingAs(call, handed);
+            CompletableFuture<Lease> lease = locks.redlock().adoptAsync(text, handed -> {
+                handed.resources().forEach(resource -> names.add(resource.name()));
+                return holdingAs(call, handed).timeout(forAdmission);
             });
+            return new Adoption(List.copyOf(names), lease);
         } catch (IllegalArgumentException refused) {
             throw new HandoverRefusedException(
-                    read.get() ? Reason.FOREIGN : Reason.UNREADABLE, String.valueOf(refused.getMessage()), refused);
+                    names.isEmpty() ? Reason.UNREADABLE : Reason.FOREIGN,
+                    String.valueOf(refused.getMessage()),
+                    refused);
         }
     }
 
@@ -98,7 +148,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
                 .ttl(call.ttl() != null ? call.ttl() : handed.ttl());
     }
 
-    private StepResult adopted(LockStepParameters call, @Nullable Lease lease, @Nullable Throwable failure) {
+    StepResult adopted(LockStepParameters call, @Nullable Lease lease, @Nullable Throwable failure) {
         return exchange -> {
             if (lease != null) {
                 ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), locks.rules(settings));
@@ -120,7 +170,8 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         boolean taken = gone.loss().reason() == Loss.Reason.TAKEN_OVER;
         String cause = taken
                 ? " has another holder, which adopted or acquired it"
-                : " is no longer held: it was adopted and released, or not adopted in time";
+                : " is no longer held: it was adopted and released, or not adopted in time,"
+                        + " or Redis has lost it in a fail-over or restart";
         return new HandoverRefusedException(taken ? Reason.TAKEN : Reason.EXPIRED, call.resources() + cause, gone);
     }
 }

@@ -29,14 +29,19 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
             case extend -> extend(call, exchange);
             case release -> release(call, exchange);
             case status -> status(call, exchange);
-            case handover -> new HandoverOperations(locks, settings, resultThreads).handOver(call, exchange);
-            case adopt -> new HandoverOperations(locks, settings, resultThreads).adopt(call, exchange);
+            case handover -> handing().handOver(call, exchange);
+            case adopt -> handing().adopt(call, exchange);
+            case adoptOrAcquire -> new AdoptOrAcquireOperation(this, call, exchange).begin();
             case oncePerTick -> throw LockRules.tickByHeader();
         };
     }
 
     AcquireOperation acquiring() {
         return new AcquireOperation(locks, settings, resultThreads);
+    }
+
+    HandoverOperations handing() {
+        return new HandoverOperations(locks, settings, resultThreads);
     }
 
     /** Re-enters a lease that the exchange or its transaction has. Empty if the exchange has to acquire one. */

@@ -129,7 +129,11 @@ public final class LockRules {
         try {
             redlock.check(redlock.request("any").ttl(Duration.ofMillis(millis)));
         } catch (IllegalArgumentException refused) {
-            throw new IllegalArgumentException("handoverTtl: " + refused.getMessage(), refused);
+            String advice = millis > redlock.options().shortestMaxTtl().toMillis()
+                    ? ". If the message may wait longer, receive it with operation=adoptOrAcquire."
+                            + " A higher maxTtl would lengthen every takeover wait"
+                    : "";
+            throw new IllegalArgumentException("handoverTtl: " + refused.getMessage() + advice, refused);
         }
     }
 

@@ -26,6 +26,10 @@ public record LockStepParameters(
         return new LockStepParameters(RedlockOperation.acquire, resources, ttl, timeout, null, null, "");
     }
 
+    LockStepParameters withResources(List<String> names) {
+        return new LockStepParameters(operation, names, ttl, timeout, extendBy, handoverTtl, handoverHeader);
+    }
+
     /** Falls back to the ttl of the engine. */
     Duration ttl(Redlock redlock) {
         return ttl != null ? ttl : redlock.options().ttl();

@@ -46,12 +46,23 @@ public final class ResultHeaders {
     static Message begin(Exchange exchange, List<String> resources) {
         Message message = exchange.getMessage();
         message.removeHeader(RedlockConstants.ACQUIRED);
+        message.removeHeader(RedlockConstants.ADOPTED);
         message.removeHeader(RedlockConstants.FENCING_TOKEN);
         message.removeHeader(RedlockConstants.REMAINING);
         message.removeHeader(RedlockConstants.RELEASE);
         message.removeHeader(RedlockConstants.HOLDER);
-        message.setHeader(RedlockConstants.RESOURCE, resources.size() == 1 ? resources.get(0) : resources);
+        addResources(message, resources);
         return message;
+    }
+
+    /** Shows the resources that the step names in either case, although it may have acquired more. */
+    static void addAdopted(Message message, List<String> resources, boolean isAdopted) {
+        addResources(message, resources);
+        message.setHeader(RedlockConstants.ADOPTED, isAdopted);
+    }
+
+    private static void addResources(Message message, List<String> resources) {
+        message.setHeader(RedlockConstants.RESOURCE, resources.size() == 1 ? resources.get(0) : resources);
     }
 
     private static void addLease(Message message, ExchangeLock lock) {

@@ -43,8 +43,9 @@ record SwallowingHandlers(List<OutlineStep> steps) {
     private static Optional<Catcher> ofTry(OutlineStep block, Class<?> failure) {
         for (OutlineStep step : block.children) {
             if (step.definition instanceof CatchDefinition clause && clause.getOnWhen() == null) {
-                Optional<String> type =
-                        typesOf(failure).filter(namesOf(clause)::contains).findFirst();
+                Optional<String> type = typesOf(failure)
+                        .filter(StepDefinitions.caughtBy(clause)::contains)
+                        .findFirst();
                 if (type.isPresent()) {
                     return catcher(
                             step,
@@ -54,13 +55,6 @@ record SwallowingHandlers(List<OutlineStep> steps) {
             }
         }
         return Optional.empty();
-    }
-
-    private static List<String> namesOf(CatchDefinition clause) {
-        Stream<String> ofClasses = Stream.ofNullable(clause.getExceptionClasses())
-                .flatMap(List::stream)
-                .map(Class::getName);
-        return Stream.concat(ofClasses, clause.getExceptions().stream()).toList();
     }
 
     /**

@@ -178,7 +178,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 root = read;
                 Optional.ofNullable(created).ifPresent(reader.flagsOf(definition, read)::attachTo);
                 moveTo(StepUris.addressOf(context, reader.sourceOf(definition, created)));
-                if (read.nested().anyMatch(OutlineStep::takesLease)) {
+                if (read.nested().anyMatch(step -> step.takesLease() || PlainAdoptWarning.mayRefuse(context, step))) {
                     hasLeases = true;
                 }
             } catch (RuntimeException | LinkageError unreadable) {

@@ -32,6 +32,7 @@ final class StartWarnings {
                 .forEach(which -> warnings.add("takes a lock, permit or key that may stay held after its work,"
                         + " because Camel never completes " + which
                         + ". Take it after that step, or use RedlockPolicy"));
+        PlainAdoptWarning.of(outline).ifPresent(warnings::add);
         return warnings;
     }
 

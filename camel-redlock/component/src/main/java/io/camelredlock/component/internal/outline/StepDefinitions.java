@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.outline;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ErrorHandlerFactory;
 import org.apache.camel.NamedNode;
@@ -10,6 +11,7 @@ import org.apache.camel.NoSuchBeanException;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.ExpressionClause;
 import org.apache.camel.builder.ValueBuilder;
+import org.apache.camel.model.CatchDefinition;
 import org.apache.camel.model.IdempotentConsumerDefinition;
 import org.apache.camel.model.OnExceptionDefinition;
 import org.apache.camel.model.PolicyDefinition;
@@ -29,6 +31,17 @@ import org.jspecify.annotations.Nullable;
 public final class StepDefinitions {
 
     private StepDefinitions() {}
+
+    /** Returns the names of the exceptions that a doCatch or onException lists; empty for any other step. */
+    public static List<String> caughtBy(NamedNode step) {
+        if (step instanceof CatchDefinition clause) {
+            Stream<String> ofClasses = Stream.ofNullable(clause.getExceptionClasses())
+                    .flatMap(List::stream)
+                    .map(Class::getName);
+            return Stream.concat(ofClasses, clause.getExceptions().stream()).toList();
+        }
+        return step instanceof OnExceptionDefinition clause ? clause.getExceptions() : List.of();
+    }
 
     /**
      * Returns the policy or the repository of the step, which it looks for in the order in which Camel does. For a

@@ -45,7 +45,9 @@ public final class StepUris {
         Map<String, Object> options = parsedOptionsOf(target);
         RedlockOperation operation = operationOf(context, options);
         boolean isSynchronous = Boolean.parseBoolean(String.valueOf(options.get("synchronous")));
-        boolean waits = operation == null || operation == RedlockOperation.acquire;
+        boolean waits = operation == null
+                || operation == RedlockOperation.acquire
+                || operation == RedlockOperation.adoptOrAcquire;
         return waits || operation == RedlockOperation.tryAcquire
                 ? Optional.of(new OutlineStep.Lock(scheme, waits && !options.containsKey("timeout"), isSynchronous))
                 : Optional.empty();
@@ -55,6 +57,13 @@ public final class StepUris {
     static boolean endsLock(CamelContext context, OutlineStep.Target target) {
         RedlockOperation operation = isOurs(context, target) ? operationOf(context, parsedOptionsOf(target)) : null;
         return operation == RedlockOperation.release || operation == RedlockOperation.handover;
+    }
+
+    /** Whether the step is a plain adopt that throws its refusal. */
+    static boolean adoptsOrFails(CamelContext context, OutlineStep.Target target) {
+        Map<String, Object> options = isOurs(context, target) ? parsedOptionsOf(target) : Map.of();
+        return operationOf(context, options) == RedlockOperation.adopt
+                && !String.valueOf(options.get("failIfNotAcquired")).equalsIgnoreCase("false");
     }
 
     /** Whether two steps spell the name of their lock alike. */

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.internal.lock.HandoverOperations.Adoption;
+import io.camelredlock.component.internal.steps.StepErrorGuard;
+import io.camelredlock.component.internal.transaction.CurrentTransaction;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.TakeoverPendingException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.camel.Exchange;
+import org.apache.camel.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The step adoptOrAcquire for one exchange: one attempt to adopt, and then an ordinary {@link AcquireOperation}.
+ *
+ * <p>The adoption is never repeated. An unanswered attempt may have swapped the token, and its undo may still arrive,
+ * so the acquisition waits for those keys as for any other holder.
+ */
+final class AdoptOrAcquireOperation {
+
+    /** Enough for a roll call to admit this member. A longer wait belongs to the acquisition, which a stop can end. */
+    private static final Duration FOR_ADMISSION = Duration.ofSeconds(3);
+
+    private final LockOperations operations;
+    private final ComponentLocks locks;
+    private final LockStepParameters call;
+    private final Exchange exchange;
+    private final long beganNanos;
+
+    AdoptOrAcquireOperation(LockOperations operations, LockStepParameters call, Exchange exchange) {
+        this.operations = operations;
+        this.locks = operations.locks();
+        this.call = call;
+        this.exchange = exchange;
+        this.beganNanos = locks.redlock().ticker().nanos();
+    }
+
+    StepResult.Pending begin() {
+        exchange.getMessage().removeHeader(RedlockConstants.ADOPTED);
+        Duration timeout = operations.handing().checkedRequest(call, exchange).timeout();
+        Adoption adoption = operations
+                .handing()
+                .beginAdoption(call, exchange.getMessage(), Collections.min(List.of(timeout, FOR_ADMISSION)));
+        if (needsThisThread()) {
+            return blocking(adoption);
+        }
+        StepErrorGuard.watch(exchange); // now, because a route thread may soon work on the exchange
+        return new StepResult.Pending(adoption.lease()
+                .handleAsync((lease, failure) -> after(adoption, lease, failure), operations.resultThreads())
+                .thenCompose(StepResult.Pending::stage));
+    }
+
+    /** The acquisition sees a transaction, and can keep a consumer from pulling in more, only on the caller's thread. */
+    private boolean needsThisThread() {
+        return operations.settings().isSynchronous()
+                || CurrentTransaction.isOpen(exchange)
+                || (call.timeout() == null
+                        && !StepErrorGuard.hasMetLock(exchange)
+                        && locks.holdBack().keepsThread(exchange));
+    }
+
+    private StepResult.Pending blocking(Adoption adoption) {
+        try {
+            return after(adoption, adoption.lease().get(), null);
+        } catch (ExecutionException failed) {
+            return after(adoption, null, failed);
+        } catch (InterruptedException interrupted) {
+            adoption.giveUp();
+            Thread.currentThread().interrupt();
+            return new StepResult.Pending(CompletableFuture.failedFuture(interrupted));
+        }
+    }
+
+    private StepResult.Pending after(Adoption adoption, @Nullable Lease lease, @Nullable Throwable failure) {
+        StepResult.Pending next = failure != null && breaksChain(ExchangeResumer.cause(failure))
+                ? acquire(call.withResources(adoption.resources()))
+                : StepResult.Pending.done(operations.handing().adopted(call, lease, failure));
+        return new StepResult.Pending(
+                next.stage().thenApply(result -> reported(result, lease != null)), next.cancel(), next.keepsThread());
+    }
+
+    private static boolean breaksChain(Exception failure) {
+        return failure instanceof LeaseLostException
+                || failure instanceof QuorumUnreachableException
+                || failure instanceof TakeoverPendingException;
+    }
+
+    private StepResult.Pending acquire(LockStepParameters all) {
+        if (!locks.isStarted()) {
+            throw new RejectedExecutionException("stopped while waiting for lock " + all.resources());
+        }
+        LeaseRequest request = all.request(locks.redlock(), operations.settings());
+        if (!request.timeout().isZero()) { // zero means a step that never waits, so the rest must stay above it
+            Duration left =
+                    request.timeout().minusNanos(locks.redlock().ticker().nanos() - beganNanos);
+            request = request.timeout(Duration.ofMillis(Math.max(1, left.toMillis())));
+        }
+        return operations.acquiring().acquire(all, request, exchange);
+    }
+
+    /** A message that has not got the lock keeps its string, so that an error handler can send it to this step again. */
+    private StepResult reported(StepResult result, boolean isAdopted) {
+        return resumed -> {
+            Message message = resumed.getMessage();
+            try {
+                result.applyTo(resumed);
+            } finally {
+                ResultHeaders.addAdopted(message, call.resources(), isAdopted);
+            }
+            if (Boolean.TRUE.equals(message.getHeader(RedlockConstants.ACQUIRED))) {
+                message.removeHeader(call.handoverHeader());
+            }
+        };
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.lock;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.fixture.LockContext;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.testkit.RedisNodes;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.camel.Exchange;
+import org.apache.camel.builder.LambdaRouteBuilder;
+import org.junit.jupiter.api.AfterEach;
+
+/** A member with default options on servers of its own, so that tests can break them side by side. */
+@SuppressWarnings("NullAway.Init") // each test calls start
+abstract class HandoverMember {
+
+    static final String HEADER = "redlock-handover";
+
+    final Queue<Exchange> finished = new ConcurrentLinkedQueue<>();
+    RedisNodes nodes;
+    LockContext member;
+
+    void start(RedisNodes.Builder servers, LambdaRouteBuilder routes) throws Exception {
+        nodes = servers.start();
+        member = new LockContext(nodes);
+        member.start(TestRoutes.of(r -> {
+            r.errorHandler(r.defaultErrorHandler().logExhausted(false));
+            routes.accept(r);
+        }));
+        LockContext.awaitAllNodes(member.component().redlock());
+    }
+
+    Exchange awaitFinished() {
+        await().atMost(PATIENCE).until(() -> !finished.isEmpty());
+        return finished.remove();
+    }
+
+    @AfterEach
+    void stop() {
+        member.close();
+        nodes.close();
+    }
+}
