@@ -75,6 +75,22 @@ tests:
           - {labels: 'ALERTS{alertname="RedlockLeaderIdle",alertstate="firing",severity="critical",service="redlock",namespace="inbox"}', value: 1}
           - {labels: 'ALERTS{alertname="RedlockLeaderIdle",alertstate="firing",severity="critical",namespace="production",exported_service="redlock",exported_namespace="inbox"}', value: 1}
 
+  - name: a route fails, or failing leaders take turns, while a short failure is no fault
+    interval: 1m
+    input_series:
+      - {series: 'redlock_leader_failing_routes{instance="a",job="shop",service="redlock",namespace="inbox"}', values: 0x9 1 0x8 1x10}
+      - {series: 'redlock_leader_failing_routes{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",exported_namespace="inbox"}', values: 0x19 1 1 0 0 0 0 1 1}
+      - {series: 'redlock_leader_failing_routes{instance="b",job="shop",namespace="production",service="shop",exported_service="redlock",exported_namespace="inbox"}', values: 0x19 0 0 0 1 1 0 0 0}
+    alert_rule_test:
+      - {alertname: RedlockRouteFailing, eval_time: 15m, exp_alerts: []}
+      - {alertname: RedlockRouteFailing, eval_time: 24m, exp_alerts: []}
+    promql_expr_test:
+      - expr: ALERTS{alertname="RedlockRouteFailing"}
+        eval_time: 26m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="RedlockRouteFailing",alertstate="firing",severity="warning",service="redlock",namespace="inbox"}', value: 1}
+          - {labels: 'ALERTS{alertname="RedlockRouteFailing",alertstate="firing",severity="warning",namespace="production",exported_service="redlock",exported_namespace="inbox"}', value: 1}
+
   - name: a node does not vote
     interval: 1m
     input_series:

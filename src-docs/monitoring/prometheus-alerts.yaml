@@ -58,6 +58,17 @@ groups:
         annotations:
           summary: "The leader of {{ or $labels.exported_namespace $labels.namespace }} has routes that do not work"
           description: No member runs these routes. The leader's health check redlock names them, and its log says why a consumer failed to start.
+      - alert: RedlockRouteFailing
+        # Failing members may take turns, so the rule joins them and bridges the pauses between their terms.
+        expr: >-
+          max by (namespace, exported_namespace, service) (max_over_time(redlock_leader_failing_routes{exported_service=""}[2m])) > 0
+          or max by (namespace, exported_namespace, exported_service) (max_over_time(redlock_leader_failing_routes{exported_service!=""}[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A route of {{ or $labels.exported_namespace $labels.namespace }} gets nothing from its source"
+          description: The consumer fails on the leader. The leader's health check redlock names the route and its last error under failingRoutes.
       - alert: RedlockSeveralLead
         # A member that belongs to two Services is scraped twice, and must count once.
         expr: >-

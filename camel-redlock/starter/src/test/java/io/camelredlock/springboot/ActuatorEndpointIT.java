@@ -112,6 +112,7 @@ final class ActuatorEndpointIT {
 
         assertThat(a.post("/enable", reports).status()).isEqualTo(200);
         assertThat(a.namespace()).containsEntry("role", "follower");
+        assertThat(a.post("/abandon", reports).status()).isEqualTo(409);
         Reply refused = a.post("/resign", reports);
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.json().getString("error")).contains(b.service().getString("member"));
@@ -128,7 +129,7 @@ final class ActuatorEndpointIT {
     void exposingTheEndpointAllowsNoAction() throws Exception {
         try (Lease lease = hold(exposedOnly, "kept")) {
             String grant = b.holder("kept").getString("grant");
-            for (String action : List.of("/free", "/resign", "/disable", "/enable")) {
+            for (String action : List.of("/free", "/resign", "/abandon", "/disable", "/enable")) {
                 Reply reply =
                         b.post(action, Map.of("name", action.equals("/free") ? "kept" : "reports", "grant", grant));
 

@@ -68,8 +68,22 @@ final class RedlockClusterServiceAutoConfigurationTest {
                 .withPropertyValues("camel.cluster.redlock.nodes=r1:6379")
                 .run(context -> assertThat(context.getBean(RedlockClusterService.class))
                         .usingRecursiveComparison()
-                        .comparingOnlyFields("configuration", "resignWhenIdle")
+                        .comparingOnlyFields("configuration", "resignWhenIdle", "resignWhenFailing")
                         .isEqualTo(defaults));
+    }
+
+    @Test
+    void bindsAndChecksResignWhenFailing() {
+        application
+                .withPropertyValues(PREFIX + "nodes=r1:6379", PREFIX + "resign-when-failing=30s")
+                .run(context -> assertThat(
+                                context.getBean(RedlockClusterService.class).getResignWhenFailing())
+                        .isEqualTo(30_000));
+        application
+                .withPropertyValues(PREFIX + "nodes=r1:6379", PREFIX + "resign-when-failing=1s")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("resignWhenFailing 1000 must be 0 or at least"));
     }
 
     @Test

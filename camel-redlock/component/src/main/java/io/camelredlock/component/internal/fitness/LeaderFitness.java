@@ -133,6 +133,9 @@ public final class LeaderFitness {
 
     /** Amends the balancer's command, which is always COMPETE for a member without one. */
     public BalancerCommand decide(BalancerCommand asked) {
+        if (election.isLeading()) {
+            hang = null; // its drain has been called off, or its term is over
+        }
         boolean mayMove = !failing.isEmpty() && election.mayMove() && !TakeoverWaitForecast.mustWait(engine.redlock());
         ResignationRule.Situation situation = new ResignationRule.Situation(
                 election.isLeading() ? election.term() : 0,
