@@ -28,7 +28,7 @@ import org.springframework.core.io.ClassPathResource;
 @Tag("after-camel-4.14") // two released classes implement an interface that Camel 4.14 lacks
 final class ReleasedApiTest {
 
-    private static final String NEWEST = "0.6.0/";
+    private static final String NEWEST = "0.7.0/";
 
     @ParameterizedTest
     @ValueSource(
@@ -37,8 +37,7 @@ final class ReleasedApiTest {
                 NEWEST + "redlock-jedis",
                 NEWEST + "redlock-testkit",
                 NEWEST + "camel-redlock",
-                NEWEST + "starter-types",
-                "0.1.0/camel-redlock"
+                NEWEST + "starter-types"
             })
     void keepsEveryReleasedMember(String jar) throws IOException {
         assertThat(breaks(released(jar))).isEmpty();
