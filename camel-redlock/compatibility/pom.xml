@@ -25,6 +25,7 @@
     <excludedGroups />
     <mockito.version>5.17.0</mockito.version>
     <shedlock.version>6.10.0</shedlock.version>
+    <spring-retry.version>2.0.12</spring-retry.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
   </properties>
@@ -459,6 +460,12 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.springframework.retry</groupId>
+          <artifactId>spring-retry</artifactId>
+          <version>${spring-retry.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>net.javacrumbs.shedlock</groupId>
           <artifactId>shedlock-spring</artifactId>
           <scope>test</scope>
@@ -651,6 +658,12 @@
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-data-redis</artifactId>
           <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.retry</groupId>
+          <artifactId>spring-retry</artifactId>
+          <version>${spring-retry.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -18,6 +18,11 @@
       <groupId>io.camelredlock</groupId>
       <artifactId>redlock-jedis</artifactId>
     </dependency>
+    <!-- Maven takes the nearest version. Without this entry, an older test kit would choose the core, even for production. -->
+    <dependency>
+      <groupId>io.camelredlock</groupId>
+      <artifactId>redlock-core</artifactId>
+    </dependency>
     <!--
       The application brings Camel. As compile dependencies, these jars would replace those of the application's release wherever it does
       not import camel-bom, as Maven takes the nearest version; and an application with parts of two releases does not start.

@@ -49,6 +49,11 @@
       <groupId>io.camelredlock</groupId>
       <artifactId>camel-redlock</artifactId>
     </dependency>
+    <!-- Maven takes the nearest version. Without this entry, an older test kit would choose the core, even for production. -->
+    <dependency>
+      <groupId>io.camelredlock</groupId>
+      <artifactId>redlock-core</artifactId>
+    </dependency>
     <!-- The application brings Camel and Spring Boot, in its own releases: see camel-redlock. -->
     <dependency>
       <groupId>org.apache.camel.springboot</groupId>
@@ -206,6 +211,11 @@
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-cron</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.retry</groupId>
+      <artifactId>spring-retry</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The manual's switch from ShedLock. -->

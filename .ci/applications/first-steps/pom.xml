@@ -14,6 +14,18 @@
   <version>1</version>
   <description>The samples of src-docs/start/first-job.md and src-docs/start/first-lock.md, with no more than their dependencies</description>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.camelredlock</groupId>
+        <artifactId>camel-redlock-bom</artifactId>
+        <version>0.8.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -22,7 +34,6 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>camel-redlock-starter</artifactId>
-      <version>0.8.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.camel.springboot</groupId>
@@ -32,7 +43,6 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>redlock-testkit</artifactId>
-      <version>0.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -30,6 +30,13 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <dependency>
+        <groupId>io.camelredlock</groupId>
+        <artifactId>camel-redlock-bom</artifactId>
+        <version>0.8.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -37,7 +44,6 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>camel-redlock</artifactId>
-      <version>0.8.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.camel.quarkus</groupId>
@@ -72,7 +78,6 @@
     <dependency>
       <groupId>io.camelredlock</groupId>
       <artifactId>redlock-testkit</artifactId>
-      <version>0.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -74,8 +74,8 @@ final class PagesTest {
     void aFirstStepIsComplete(String name) {
         ManualPage page = ManualPage.of("src-docs/start/" + name + ".md");
 
-        assertThat(page.snippets()).map(Snippet::language).containsExactly("xml", "properties", "java", "java");
-        assertThat(page.snippets().skip(1)).allMatch(Snippet::isWholeFile, "shows a whole file");
+        assertThat(page.snippets()).map(Snippet::language).containsExactly("xml", "xml", "properties", "java", "java");
+        assertThat(page.snippets().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
     }
 
     @Test

@@ -31,6 +31,7 @@ public record EngineOptions(
         JedisOptions connection, RedlockOptions rules, Optional<EmbeddedRedis> embedded, String presetNote) {
 
     public static EngineOptions of(Supplier<RedlockConfiguration> current, SSLContextParametersAware owner) {
+        JarVersionCheck.checkOnce(); // first, because an older core may lack one of the options
         RedlockConfiguration settings = current.get();
         JedisOptionsBuilder connection = connection(settings);
         String presetNote = Preset.describe(settings);
