@@ -29,8 +29,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Stops a {@link Workshop} in the middle of its work, without locks and with them, while a second member asks for the same locks. */
@@ -49,7 +51,7 @@ final class StopTwins {
                     "The stop does not wait for `unlock`. The lock is left to expire.",
                     (played, found) -> outlastsEngine(played)
                             && (found.aspect().equals("LOCK is free")
-                                    || (found.aspect().startsWith("LOCK")
+                                    || (found.aspect().equals("LOCK first")
                                             && found.with().equals(List.of("LeaseLostException")))))
             .allow(
                     "The engine releases a lease from `acquire`, although its work may still run.",
@@ -69,8 +71,13 @@ final class StopTwins {
     }
 
     void compare(StopCase played) throws Exception {
+        compare(played, spring -> {});
+    }
+
+    /** For a control: the fault hits the twin with locks when its work has begun, just before the stop. */
+    void compare(StopCase played, Consumer<ApplicationContext> fault) throws Exception {
         Observations without = twins.compare(played, (hasLocks, seen) -> {
-            Board board = hasLocks ? runWithLocks(played) : runWithoutLocks(played);
+            Board board = hasLocks ? runWithLocks(played, fault) : runWithoutLocks(played);
             played.ways().forEach(way -> observe(way, board, seen));
         });
         for (Way way : played.ways()) {
@@ -101,13 +108,13 @@ final class StopTwins {
         if (!withoutLocks.containsKey(key)) {
             Board board = new Board(Files.createTempDirectory(folder, "without"));
             StopCase allWays = new StopCase(played.place(), played.place().ways(), played.stop());
-            run(allWays, Workshop.NO_NODES, board, () -> {});
+            run(allWays, Workshop.NO_NODES, board, () -> {}, spring -> {});
             withoutLocks.put(key, board);
         }
         return withoutLocks.get(key);
     }
 
-    private Board runWithLocks(StopCase played) throws Exception {
+    private Board runWithLocks(StopCase played, Consumer<ApplicationContext> fault) throws Exception {
         Board board = new Board(Files.createTempDirectory(folder, "with"));
         try (RedisNodes nodes = RedisNodes.start(1);
                 Redlock second = JedisRedlock.connect(
@@ -115,7 +122,7 @@ final class StopTwins {
             LeaderElection election = second.election(Way.LEADERSHIP.name(), new ElectionListener() {});
             Board.soon().until(second::hasQuorum);
             Rival rival = new Rival(second, election, board);
-            run(played, nodes.addresses(), board, () -> played.ways().forEach(rival::enters));
+            run(played, nodes.addresses(), board, () -> played.ways().forEach(rival::enters), fault);
             for (Way way : played.ways()) {
                 if (way == Way.LEADERSHIP) {
                     Board.soon().until(() -> rival.enters(way));
@@ -128,7 +135,9 @@ final class StopTwins {
     }
 
     /** Runs {@code meanwhile} again and again, from before the stop until its end. */
-    private static void run(StopCase played, String nodes, Board board, Runnable meanwhile) throws Exception {
+    private static void run(
+            StopCase played, String nodes, Board board, Runnable meanwhile, Consumer<ApplicationContext> fault)
+            throws Exception {
         if (played.stop() == Stop.SIGTERM) {
             String[] arguments = Stream.concat(Stream.of(nodes, board.folder(), played.place()), played.ways().stream())
                     .map(Object::toString)
@@ -147,6 +156,8 @@ final class StopTwins {
         }
         ConfigurableApplicationContext spring = Workshop.start(nodes, board, played.place(), played.ways());
         CamelContext camel = spring.getBean(CamelContext.class);
+        awaitWork(played, board);
+        fault.accept(spring);
         stopDuringWork(played, board, meanwhile, () -> {
             if (played.stop() == Stop.CAMEL) {
                 camel.stop();
@@ -158,8 +169,12 @@ final class StopTwins {
         });
     }
 
-    private static void stopDuringWork(StopCase played, Board board, Runnable meanwhile, Runnable stop) {
+    private static void awaitWork(StopCase played, Board board) {
         played.ways().forEach(way -> board.awaitNote(way + " works"));
+    }
+
+    private static void stopDuringWork(StopCase played, Board board, Runnable meanwhile, Runnable stop) {
+        awaitWork(played, board);
         meanwhile.run();
         board.post("stop");
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(stop, task -> new Thread(task).start());

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.stop;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.harness.Samples;
+import io.camelredlock.springboot.stop.StopCase.Place;
+import io.camelredlock.springboot.stop.StopCase.Stop;
+import io.camelredlock.springboot.stop.StopCase.Way;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,5 +36,31 @@ final class StopTwinsIT {
                 cases.map(played -> dynamicTest(played.toString(), () -> twins.compare(played))),
                 Stream.of(dynamicTest("the manual lists each difference", twins::checkManual))
                         .filter(check -> Samples.LONG && ONLY == null));
+    }
+
+    @Test
+    void anEngineThatClosesTooEarlyIsFound(@TempDir Path folder) {
+        StopCase played = new StopCase(Place.OWN_THREAD, List.of(Way.ACQUIRE), Stop.SPRING);
+
+        assertThatThrownBy(() -> new StopTwins(folder)
+                        .compare(played, spring -> spring.getBean(Redlock.class).close()))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll(
+                        "ACQUIRE overlaps: [false] became [true]",
+                        "ACQUIRE second: [finished] became [RedlockClosedException]");
+    }
+
+    /** The manual allows this case to refuse its second call, but only with {@code RedlockClosedException}. */
+    @Test
+    void anotherExceptionIsNotTakenForARefusal(@TempDir Path folder) {
+        StopCase played = new StopCase(Place.OWN_THREAD, List.of(Way.USE), Stop.CAMEL);
+        Runnable brokenCast = () -> {
+            throw new ClassCastException();
+        };
+
+        assertThatThrownBy(() -> new StopTwins(folder)
+                        .compare(played, spring -> spring.getBean(Workshop.Jobs.class).beforeLock = brokenCast))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("USE second: [finished] became [cut off, or failed otherwise]");
     }
 }

@@ -194,6 +194,9 @@ class Workshop extends RouteBuilder {
         private final boolean hasLocks;
         private boolean isServing;
 
+        /** A control sets this, to fail the next request for a lock. */
+        volatile Runnable beforeLock = () -> {};
+
         Jobs(
                 ApplicationContext spring,
                 @Value("${workshop.board}") String board,
@@ -217,7 +220,14 @@ class Workshop extends RouteBuilder {
                     work(part.equals("first") ? FIRST_PART : SECOND_PART);
                     board.remove(way + " works");
                 };
-                attempt(way + " " + part, locks == null ? work::run : () -> locks.run(way, part, work));
+                attempt(
+                        way + " " + part,
+                        locks == null
+                                ? work::run
+                                : () -> {
+                                    beforeLock.run();
+                                    locks.run(way, part, work);
+                                });
             }
             board.post(way + " ended");
         }
