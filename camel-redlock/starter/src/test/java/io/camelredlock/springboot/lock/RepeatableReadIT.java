@@ -83,13 +83,14 @@ final class RepeatableReadIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"jpa", "jdbc", "declared"})
-    void theApplicationIsWarnedOnce(String kind, CapturedOutput log) {
+    void eachMethodIsWarnedOfOnce(String kind, CapturedOutput log) {
         if (kind.equals("jdbc")) {
             use(new DataSourceTransactionManager(office.pool));
         }
         int isolation = kind.equals("declared")
                 ? TransactionDefinition.ISOLATION_REPEATABLE_READ
                 : TransactionDefinition.ISOLATION_DEFAULT;
+        at(isolation, () -> sales.locked(id, () -> {}));
         at(isolation, () -> {
             readWhileAnotherSells();
             sell();
@@ -97,7 +98,11 @@ final class RepeatableReadIT {
         at(isolation, () -> sales.locked(id, () -> {}));
 
         assertThat(tickets()).isEqualTo(2);
-        assertThat(log).containsOnlyOnce(WARNING).contains("@WithLock on", "Sales.sell", "If the caller has read");
+        assertThat(log.getAll().lines().filter(line -> line.contains(WARNING)))
+                .satisfiesExactly(
+                        harmless -> assertThat(harmless).contains("Sales.locked"),
+                        harmful ->
+                                assertThat(harmful).contains("@WithLock on", "Sales.sell", "If the caller has read"));
     }
 
     @ParameterizedTest

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +34,7 @@ final class StaleReadWarning {
     private static final int MOST_LEASES = 100;
 
     private final Set<LockedMethod> warnedOfEntities = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean warnedOfIsolation = new AtomicBoolean();
+    private final Set<LockedMethod> warnedOfIsolation = ConcurrentHashMap.newKeySet();
 
     /** The default isolation of each data source. It is cached, because asking a connection may take a round trip. */
     private final Map<Object, Integer> defaultIsolations = new ConcurrentHashMap<>();
@@ -61,7 +60,7 @@ final class StaleReadWarning {
         List<ThreadDatabaseResources.Entity> entities = warnedOfEntities.contains(method)
                 ? List.of()
                 : ThreadDatabaseResources.unprotectedEntities(MOST_ENTITIES);
-        boolean isRepeatable = !warnedOfIsolation.get() && isCallerAtRepeatableRead();
+        boolean isRepeatable = !warnedOfIsolation.contains(method) && isCallerAtRepeatableRead();
         if (entities.isEmpty() && !isRepeatable) {
             return nothing;
         }
@@ -164,12 +163,12 @@ final class StaleReadWarning {
     }
 
     private void warnOfIsolation(LockedMethod method) {
-        if (warnedOfIsolation.compareAndSet(false, true)) {
+        if (warnedOfIsolation.add(method)) {
             LOG.warn(
                     "{} has taken its lock inside the caller's transaction, whose isolation is REPEATABLE READ. If the caller has read"
                             + " anything before, the method sees the database as it was then, without what the previous holder wrote."
                             + " Call the method outside the transaction, give it @Transactional(propagation = REQUIRES_NEW), or give the"
-                            + " caller @Transactional(isolation = READ_COMMITTED). This warning appears only once.",
+                            + " caller @Transactional(isolation = READ_COMMITTED). This warning appears only once for each method.",
                     method);
         }
     }
