@@ -51,6 +51,11 @@ public interface ThreadLocks {
         default boolean holds(LeaseRequest request) {
             return false;
         }
+
+        /** Returns the id of the route for which the thread works, if its queue gives up a message that keeps failing. */
+        default Optional<String> queueRoute() {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -71,6 +76,16 @@ public interface ThreadLocks {
 
     /** Sets the host, unless the engine has one. */
     void attach(Host host);
+
+    /** Returns whether this thread, or the host on its behalf, has a lease on one of the resources. */
+    default boolean holds(LeaseRequest request) {
+        return false;
+    }
+
+    /** Returns the host's {@link Host#queueRoute}. */
+    default Optional<String> queueRoute() {
+        return Optional.empty();
+    }
 
     /**
      * Re-enters the resources that this thread holds, and acquires all of the others or none.

@@ -61,6 +61,18 @@ public final class ConsumerTable {
             entry("paho", row -> mqtt(row, "cleanSession")),
             entry("paho.mqtt5", row -> mqtt(row, "cleanStart")));
 
+    /** The queues that drop a failed message, or whose broker may limit its deliveries. */
+    static final Set<String> QUEUES = Set.of(
+            "seda",
+            "disruptor",
+            "jms",
+            "sjms",
+            "aws2.sqs",
+            "springrabbit",
+            "azure.servicebus",
+            "google.pubsub",
+            "pulsar");
+
     private static final Pattern NO_QUEUE = Pattern.compile("[^:]+:(//)?(topic|temp[\\w-]*):.*");
     private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,14}");
     private static final String BAD_INPUT = ", and handle bad input with an onException for its own exception";
@@ -88,6 +100,13 @@ public final class ConsumerTable {
     public static boolean has(Exchange exchange, Trait trait) {
         Endpoint from = exchange.getFromEndpoint();
         return from != null && profileOf(from).has(trait);
+    }
+
+    /** Whether the endpoint is a queue that gives up a message which keeps failing. Kafka can repeat one without a limit. */
+    public static boolean givesUpMessages(Endpoint endpoint) {
+        return EndpointInspector.kindsOf(endpoint).stream().anyMatch(QUEUES::contains)
+                || (EndpointInspector.isOf(endpoint, "kafka")
+                        && profileOf(endpoint).loss().isPresent());
     }
 
     private static void jms(Row row) {

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lends the locks of routes to the Java code that their steps call, and to later calls of their transaction. Thread-safe. */
@@ -60,6 +62,16 @@ public record RouteLockLender(CamelEngine engine, CamelContext context) implemen
         }
         return kept().flatMap(locks ->
                 locks.lendToCall(names, this::isOnEngine, !request.timeout().isZero()));
+    }
+
+    /** The sender of an InOut exchange hears of its failure, so nothing is lost in silence. */
+    @Override
+    public Optional<String> queueRoute() {
+        return Optional.ofNullable(CALLER.get())
+                .filter(caller -> caller.getPattern() == ExchangePattern.InOnly)
+                .filter(caller ->
+                        caller.getFromEndpoint() != null && ConsumerTable.givesUpMessages(caller.getFromEndpoint()))
+                .map(Exchange::getFromRouteId);
     }
 
     @Override

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
 import org.apache.camel.catalog.CamelCatalog;
 import org.apache.camel.catalog.DefaultCamelCatalog;
+import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.tooling.model.ComponentModel;
 import org.apache.camel.util.StringHelper;
 import org.apache.camel.util.URISupport;
@@ -130,6 +132,18 @@ class ConsumerTableTest {
         Objects.requireNonNull(ConsumerTable.ROWS.get("file")).accept(row);
 
         assertThat(row.profile().loss()).isEmpty();
+    }
+
+    @Test
+    void onlyQueuesGiveUpMessages() throws Exception {
+        try (CamelContext context = new DefaultCamelContext()) {
+            context.start();
+            Stream<String> uris = Stream.of("seda:a", "kafka:a", "kafka:a?breakOnFirstError=true", "file:a", "timer:a");
+
+            assertThat(uris.filter(uri -> ConsumerTable.givesUpMessages(context.getEndpoint(uri))))
+                    .containsExactly("seda:a", "kafka:a");
+        }
+        assertThat(ConsumerTable.QUEUES).isSubsetOf(ConsumerTable.ROWS.keySet());
     }
 
     @Test

@@ -182,6 +182,16 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
                         hold.lease().isValid() && resourcesOf(hold.lease()).containsAll(request.resources()));
     }
 
+    @Override
+    public boolean holds(LeaseRequest request) {
+        return holdsAny(request) || host.holds(request);
+    }
+
+    @Override
+    public Optional<String> queueRoute() {
+        return host.queueRoute();
+    }
+
     private boolean holdsAny(LeaseRequest request) {
         for (Resource resource : request.resources()) {
             ThreadHold.Key key = ThreadHold.Key.mine(resource);
@@ -194,7 +204,7 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
     }
 
     private Optional<Lease> await(LeaseRequest request, Consumer<String> refusedBy) throws InterruptedException {
-        warnings.beforeWait(request, () -> holdsAny(request) || host.holds(request));
+        warnings.beforeWait(request, () -> holds(request));
         entries.checkNotRefused();
         return late.acquire(request, refusedBy);
     }

@@ -26,7 +26,7 @@ final class CallWarnings {
         if (method.permits() == 1) {
             unreported.warnIfOpen(method);
         }
-        listeners.beforeCall(method, request.timeout(), engine);
+        listeners.beforeCall(method, request, engine);
         return new Watch(method, engine, request);
     }
 
@@ -53,7 +53,7 @@ final class CallWarnings {
             try {
                 return holders.await(names, acquisition);
             } catch (TakeoverPendingException pending) {
-                listeners.afterRefusal(method, request.timeout(), pending.remaining());
+                listeners.afterRefusal(method, request, engine, pending.remaining());
                 throw pending;
             }
         }
