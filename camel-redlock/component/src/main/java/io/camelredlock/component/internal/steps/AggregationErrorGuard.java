@@ -89,7 +89,8 @@ final class AggregationErrorGuard extends ServiceSupport implements AggregationS
         try {
             return aggregation.get();
         } catch (Error failure) {
-            if (Stream.of(result, part).anyMatch(exchange -> exchange != null && StepErrorGuard.isWatched(exchange))) {
+            if (Stream.of(result, part).anyMatch(exchange -> exchange != null && StepErrorGuard.isWatched(exchange))
+                    || PollerErrorGuard.failStepOf(part, failure)) {
                 throw new RuntimeCamelException(failure);
             }
             throw failure;
@@ -167,14 +168,18 @@ final class AggregationErrorGuard extends ServiceSupport implements AggregationS
             super(step);
         }
 
+        private static boolean isGuarded(Exchange exchange) {
+            return StepErrorGuard.isWatched(exchange) || PollerErrorGuard.isAround(exchange);
+        }
+
         @Override
         public boolean process(Exchange exchange, AsyncCallback callback) {
             boolean isPart = ExchangeCopyKinds.isPart(exchange);
-            if (StepErrorGuard.isWatched(exchange)) {
+            if (isGuarded(exchange)) {
                 Strategies.giveTo(exchange);
             }
             return super.process(exchange, done -> {
-                if (isPart && StepErrorGuard.isWatched(exchange)) {
+                if (isPart && isGuarded(exchange)) {
                     Strategies.giveTo(exchange);
                 } else if (exchange.getProperty(ExchangePropertyKey.AGGREGATION_STRATEGY) instanceof Strategies left
                         && left.isEmpty()) {

@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * StepInProgress         shows copies that their original waits   shows them that it waits no longer
  * RouteLockLender        shows the exchange to calls of the step  hides it as soon as the step frees the thread
  * StepErrorGuard                                                  turns an Error into a failure, which all above then see
+ * or PollerErrorGuard    fails a copy after an Error beside it    does the same, past all error handlers
  * </pre>
  */
 final class GuardedStep extends StepWrapper {
@@ -73,6 +74,7 @@ final class GuardedStep extends StepWrapper {
 
     private final LossCheck loss;
     private final EndedTermCheck term;
+    private final ClusteredPollers pollers;
     private final StepInProgress.Kind kind;
     private final StepInProgress.Step body = this::run;
     private final boolean isSentAway;
@@ -98,6 +100,7 @@ final class GuardedStep extends StepWrapper {
         super(step);
         loss = new LossCheck(warned);
         term = new EndedTermCheck(context, definition, path);
+        pollers = ClusteredPollers.of(context);
         kind = StepInProgress.Kind.of(path.get(0));
         isSentAway = definition.getParent() instanceof OnCompletionDefinition around && isParallel(around, context);
         sharesUnit = plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork();
@@ -167,8 +170,12 @@ final class GuardedStep extends StepWrapper {
         }
         Exchange outer = RouteLockLender.enter(exchange);
         try {
-            return StepErrorGuard.appliesTo(exchange)
-                    ? StepErrorGuard.run(processor, exchange, callback)
+            if (StepErrorGuard.appliesTo(exchange)) {
+                return StepErrorGuard.run(processor, exchange, callback);
+            }
+            Route poller = pollers.sourceOf(exchange);
+            return poller != null
+                    ? PollerErrorGuard.run(poller, kind, processor, exchange, callback)
                     : processor.process(exchange, callback);
         } finally {
             RouteLockLender.leave(outer);

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.AsyncProcessor;
 import org.apache.camel.Exchange;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Camel lets an Error unwind the thread and never completes the exchange, so its locks would stay held and its caller
  * would wait for ever. Camel even reports the step as successful first, in a finally block. This class therefore passes
- * that report on only after the step has returned. Exchanges that have met no lock, key or RedlockLeadershipPolicy keep Camel's behaviour.
+ * that report on only after the step has returned. Exchanges that have met no lock, key or RedlockLeadershipPolicy keep Camel's behaviour,
+ * unless {@link PollerErrorGuard} applies to them.
  */
 public final class StepErrorGuard {
 
@@ -78,6 +80,11 @@ public final class StepErrorGuard {
     }
 
     static boolean run(AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
+        return run(step, exchange, Exchange::setException, callback);
+    }
+
+    static boolean run(
+            AsyncProcessor step, Exchange exchange, BiConsumer<Exchange, Error> onError, AsyncCallback callback) {
         AggregationErrorGuard.watchPart(exchange);
         StepEnd end = new StepEnd(callback);
         boolean sync;
@@ -87,7 +94,7 @@ public final class StepErrorGuard {
             if (!end.reported.compareAndSet(false, true)) {
                 throw failure; // the exchange has moved on, so the Error belongs to later code
             }
-            exchange.setException(failure);
+            onError.accept(exchange, failure);
             callback.done(true);
             return true;
         }

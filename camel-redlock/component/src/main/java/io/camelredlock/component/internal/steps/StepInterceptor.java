@@ -43,6 +43,7 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
      */
     public static void addTo(CamelContext context) {
         SourceRoutes.of(context);
+        ClusteredPollers.of(context);
         boolean present = context.getCamelContextExtension().getInterceptStrategies().stream()
                 .anyMatch(StepInterceptor.class::isInstance);
         if (!present) {

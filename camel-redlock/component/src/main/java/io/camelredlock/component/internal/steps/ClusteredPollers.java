@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.steps;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.leader.ServiceSettings;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.support.ScheduledPollEndpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows the clustered routes of a context that begin with a timer or a polling consumer. An {@link Error} ends such a
+ * consumer for good, and the cluster has no other. Thread-safe.
+ */
+final class ClusteredPollers extends LifecycleStrategySupport {
+
+    private final Map<String, Route> byId = new ConcurrentHashMap<>();
+
+    private ClusteredPollers() {}
+
+    /** Returns the one instance of the context, which knows the routes that start after the first call. */
+    static synchronized ClusteredPollers of(CamelContext context) {
+        ClusteredPollers pollers = context.getCamelContextExtension().getContextPlugin(ClusteredPollers.class);
+        if (pollers == null) {
+            pollers = new ClusteredPollers();
+            context.getCamelContextExtension().addContextPlugin(ClusteredPollers.class, pollers);
+            context.addLifecycleStrategy(pollers);
+        }
+        return pollers;
+    }
+
+    /** Returns the route whose consumer created the exchange or its original, if it is one of these. */
+    @Nullable
+    Route sourceOf(Exchange exchange) {
+        String id = exchange.getFromRouteId();
+        return id == null ? null : byId.get(id);
+    }
+
+    @Override
+    public void onRoutesAdd(Collection<Route> routes) {
+        routes.forEach(route -> byId.compute(route.getRouteId(), (id, old) -> isClusteredPoller(route) ? route : null));
+    }
+
+    @Override
+    public void onRoutesRemove(Collection<Route> routes) {
+        routes.forEach(route -> byId.remove(route.getRouteId()));
+    }
+
+    private static boolean isClusteredPoller(Route route) {
+        if (!RouteNamespaces.stopsWithLeadership(route)) {
+            return false;
+        }
+        Endpoint source = EndpointInspector.sourceOf(route.getEndpoint());
+        return (source instanceof ScheduledPollEndpoint || EndpointInspector.isOf(source, "timer"))
+                && route.getCamelContext().hasService(ServiceSettings.class) != null;
+    }
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.steps;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
+import io.camelredlock.component.internal.camel.OptionalLibraries;
+import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
+import io.camelredlock.component.internal.work.StepInProgress;
+import org.apache.camel.AsyncCallback;
+import org.apache.camel.AsyncProcessor;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.spi.SynchronizationRouteAware;
+import org.apache.camel.support.SynchronizationAdapter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps an {@link Error} of one step from ending the consumer of one of the {@link ClusteredPollers}. Thread-safe.
+ *
+ * <p>In plain Camel, the Error unwinds the thread past all error handlers, so the file or row stays at its source. A
+ * handler that was written for bad input must not begin to discard it. So the Error still passes every handler, but
+ * from guard to guard instead of through the stack. An exchange carries the guard of the step that it is in, and so does
+ * each copy that the step makes. A guard that has an Error begins no further step inside its own. When its step ends, it
+ * fails the exchange whatever the step has made of it, and gives the Error to the guard around it. The last one reports it.
+ *
+ * <p>Exchanges that {@link StepErrorGuard} watches do not come here: their error handlers see an Error.
+ */
+final class PollerErrorGuard {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PollerErrorGuard.class);
+    private static final ProtectedExchangeProperty<PollerErrorGuard> CURRENT =
+            new ProtectedExchangeProperty<>("CamelRedlockErrorGuard");
+
+    private static final boolean HAS_VAVR = OptionalLibraries.has("io.vavr.control.Try");
+
+    private final StepInProgress.Kind kind;
+    private final String exchangeId;
+
+    @GuardedBy("this")
+    private boolean ended;
+
+    @GuardedBy("this")
+    private @Nullable Error error;
+
+    private PollerErrorGuard(StepInProgress.Kind kind, String exchangeId) {
+        this.kind = kind;
+        this.exchangeId = exchangeId;
+    }
+
+    static boolean run(
+            Route source, StepInProgress.Kind kind, AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
+        PollerErrorGuard outer = CURRENT.get(exchange);
+        Error earlier = outer == null ? null : outer.error();
+        if (earlier != null && !ErrorHandlerDetection.isInCompletion(exchange)) {
+            failPastHandlers(exchange, earlier);
+            callback.done(true);
+            return true;
+        }
+        if (exchange.isTransacted()) {
+            return step.process(exchange, callback); // Camel's transaction catches an Error by itself
+        }
+        PollerErrorGuard guard = new PollerErrorGuard(kind, exchange.getExchangeId());
+        CURRENT.set(exchange, guard);
+        return StepErrorGuard.run(step, exchange, (same, thrown) -> guard.keep(thrown), sync -> {
+            CURRENT.set(exchange, outer);
+            Error failure = guard.end();
+            if (failure != null) {
+                failPastHandlers(exchange, failure);
+                if (outer == null || !outer.takeFrom(exchange, failure)) {
+                    exchange.getExchangeExtension().addOnCompletion(new FailureAfterRoute(failure));
+                    report(source, failure);
+                }
+            }
+            callback.done(sync);
+        });
+    }
+
+    static boolean isAround(Exchange exchange) {
+        return CURRENT.get(exchange) != null;
+    }
+
+    /** Fails the step that the exchange is in, or that has made it. Returns false if no guard waits for that step. */
+    static boolean failStepOf(Exchange exchange, Error failure) {
+        PollerErrorGuard guard = CURRENT.get(exchange);
+        return guard != null && !exchange.isTransacted() && guard.takeFrom(exchange, failure);
+    }
+
+    private synchronized boolean takeFrom(Exchange inside, Error failure) {
+        boolean waits = !ended && kind != StepInProgress.Kind.TAP;
+        if (waits && !goesToFallback(inside, failure)) {
+            keep(failure);
+        }
+        return waits;
+    }
+
+    /** Camel runs the copy of a Resilience4j breaker in Vavr's Try, which treats all but these Errors as failures. */
+    private boolean goesToFallback(Exchange inside, Error failure) {
+        return HAS_VAVR
+                && kind == StepInProgress.Kind.BREAKER
+                && !exchangeId.equals(inside.getExchangeId())
+                && !(failure instanceof VirtualMachineError || failure instanceof LinkageError);
+    }
+
+    private synchronized void keep(Error failure) {
+        if (error == null) {
+            error = failure;
+        }
+    }
+
+    /** Null after the step, because a copy that outlives it may have the work of other exchanges, as in an aggregator. */
+    private synchronized @Nullable Error error() {
+        return ended ? null : error;
+    }
+
+    private synchronized @Nullable Error end() {
+        ended = true;
+        return error;
+    }
+
+    /** Camel's error handlers skip an exchange whose redeliveries are exhausted, and a doCatch one that has stopped. */
+    private static void failPastHandlers(Exchange exchange, Error failure) {
+        exchange.setException(failure);
+        exchange.getExchangeExtension().setRedeliveryExhausted(true);
+        exchange.setRouteStop(true);
+    }
+
+    /** An application may rely on the handler of the timer's thread to end the JVM. The pool of a poller calls none. */
+    private static void report(Route source, Error failure) {
+        LOG.error(
+                "A step has thrown an Error, so an exchange of route '{}' fails. The route goes on",
+                source.getRouteId(),
+                failure);
+        if (EndpointInspector.isOf(source.getEndpoint(), "timer")) {
+            Thread thread = Thread.currentThread();
+            try {
+                thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+            } catch (RuntimeException | Error ofHandler) {
+                LOG.warn("The uncaught-exception handler of thread '{}' has failed", thread.getName(), ofHandler);
+            }
+        }
+    }
+
+    /** Fails the exchange again before its consumer sees it. A dead letter channel clears any failure of its own route. */
+    private static final class FailureAfterRoute extends SynchronizationAdapter implements SynchronizationRouteAware {
+
+        private final Error failure;
+
+        FailureAfterRoute(Error failure) {
+            this.failure = failure;
+        }
+
+        @Override
+        public SynchronizationRouteAware getRouteSynchronization() {
+            return this;
+        }
+
+        @Override
+        public void onBeforeRoute(Route route, Exchange exchange) {}
+
+        @Override
+        public void onAfterRoute(Route route, Exchange exchange) {
+            failPastHandlers(exchange, failure);
+        }
+    }
+}

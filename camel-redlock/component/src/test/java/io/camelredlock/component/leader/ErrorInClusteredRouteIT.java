@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.leader;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.fixture.TwoMembers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.camel.AggregationStrategy;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.builder.Builder;
+import org.apache.camel.builder.DeadLetterChannelBuilder;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.spring.spi.SpringTransactionPolicy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** An Error in a step fails one exchange of a clustered route, and ends neither the route nor the life of its input. */
+@Tag("camel-contract")
+final class ErrorInClusteredRouteIT extends TwoMembers {
+
+    private static final AggregationStrategy FORGIVING = (result, part) -> {
+        part.setException(null);
+        return result == null ? part : result;
+    };
+
+    private final Set<String> failed = ConcurrentHashMap.newKeySet();
+    private final Map<String, Consumer<RouteDefinition>> shapes = new TreeMap<>();
+    private final Processor handler = exchange -> journal.write("handled " + exchange.getFromRouteId());
+
+    @TempDir
+    Path folder;
+
+    /** Throws an Error the first time for each route. */
+    private void work(Exchange exchange) {
+        if (failed.add(exchange.getFromRouteId())) {
+            throw new StackOverflowError("too deep");
+        }
+        journal.write("worked " + exchange.getFromRouteId());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"master:orders:timer:t?period=20&delay=0", "timer:t?delay=-1&repeatCount=3"})
+    void aTimerGoesOnAndItsThreadReportsTheError(String uri) throws Exception {
+        Thread.UncaughtExceptionHandler uncaught = (thread, error) -> {
+            journal.write("uncaught " + error.getMessage());
+            throw new IllegalStateException("the handler fails too");
+        };
+        a.route(TestRoutes.of(r -> {
+                    RouteDefinition route = r.from(uri).routeId("timer");
+                    if (!uri.startsWith("master:")) {
+                        route.routePolicy(ClusteredRoutePolicy.forNamespace("orders"));
+                    }
+                    route.process(exchange -> Thread.currentThread().setUncaughtExceptionHandler(uncaught))
+                            .to("direct:work")
+                            .process(journal.step("next step"));
+                    r.from("direct:work").process(this::work);
+                }))
+                .start();
+
+        await().atMost(PATIENCE).until(() -> journal.count("worked timer") >= 2);
+        assertThat(journal.entries()).startsWith("uncaught too deep", "worked timer", "next step", "worked timer");
+
+        b.route(ticking("b")).start();
+        a.peek("orders").setDisabled(true);
+        await().atMost(PATIENCE).until(() -> journal.has("b"));
+    }
+
+    @Test
+    void noErrorHandlerDiscardsTheFile() throws Exception {
+        shapes.put("deadLetter", route -> route.process(this::work));
+        shapes.put(
+                "handled",
+                route -> route.onException(Throwable.class)
+                        .handled(true)
+                        .process(handler)
+                        .end()
+                        .process(this::work));
+        shapes.put(
+                "continued",
+                route ->
+                        route.onException(Exception.class).continued(true).end().to("direct:work"));
+        shapes.put("bare", route -> route.to("direct:bare"));
+        shapes.put(
+                "doCatch",
+                route -> route.doTry()
+                        .process(this::work)
+                        .doCatch(Throwable.class)
+                        .process(handler));
+        shapes.put(
+                "inCatch",
+                route -> route.doTry()
+                        .throwException(new IllegalStateException())
+                        .doCatch(Exception.class)
+                        .process(this::work));
+        shapes.put(
+                "inDeadLetter",
+                route -> route.errorHandler(new DeadLetterChannelBuilder("direct:bare"))
+                        .throwException(new IllegalStateException()));
+        shapes.put(
+                "fallback",
+                route -> route.circuitBreaker().process(this::work).onFallback().process(handler));
+        shapes.put("failover", route -> route.loadBalance().failover().to("direct:bare", "direct:handler"));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("worked "));
+    }
+
+    @Test
+    void theFileSurvivesAnErrorInACopyAStrategyOrATransaction() throws Exception {
+        AggregationStrategy working = (result, part) -> {
+            work(part);
+            return part;
+        };
+        shapes.put(
+                "split", route -> route.split(Builder.constant("1"), FORGIVING).process(this::work));
+        shapes.put("parallel", route -> route.multicast(FORGIVING, true).to("direct:work", "log:other"));
+        shapes.put(
+                "recipients",
+                route -> route.recipientList(Builder.constant("direct:work")).aggregationStrategy(FORGIVING));
+        shapes.put("transacted", route -> route.transacted().process(this::work));
+        shapes.put("afterCommit", route -> route.to("direct:commit").process(this::work));
+        shapes.put("cleared", route -> route.removeProperties("*").threads(1).process(this::work));
+        shapes.put("enrich", route -> route.enrich("direct:work", FORGIVING, true));
+        shapes.put(
+                "splitStrategy",
+                route -> route.split(Builder.constant("1"), working).log("part"));
+        shapes.put(
+                "listStrategy",
+                route -> route.recipientList(Builder.constant("log:part")).aggregationStrategy(working));
+        shapes.put("enrichStrategy", route -> route.enrich("log:part", working));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("worked "));
+    }
+
+    @Test
+    void laterPartsWaitForTheRepeatAndATapFailsAlone() throws Exception {
+        shapes.put("split", route -> route.split(Builder.constant("1,2,3")).process(this::work));
+        shapes.put("tap", route -> route.wireTap("direct:work").process(journal.step("tapped")));
+
+        importOneFileEach();
+
+        assertThat(journal.entries())
+                .containsExactlyInAnyOrder("worked split", "worked split", "worked split", "tapped");
+    }
+
+    @Test
+    void handlersStillSeeTheErrorsThatCamelOrALockShowsThem() throws Exception {
+        Runnable failing = () -> {
+            throw new AssertionError("not fatal");
+        };
+        shapes.put(
+                "policy",
+                route -> route.routePolicy(new RedlockLeadershipPolicy()).process(this::work));
+        shapes.put(
+                "lock",
+                route -> route.filter(exchange -> true).to("redlock:order").process(this::work));
+        shapes.put(
+                "transacted",
+                route -> route.onException(Throwable.class)
+                        .handled(true)
+                        .process(handler)
+                        .end()
+                        .transacted()
+                        .process(this::work));
+        shapes.put("bean", route -> route.bean(new Thread(failing), "run"));
+        shapes.put(
+                "fallback",
+                route -> route.circuitBreaker()
+                        .process(exchange -> failing.run())
+                        .onFallback()
+                        .process(handler));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsAll(forEachShape("handled "));
+    }
+
+    @Test
+    void aRouteOutsideTheClusterIsLeftToCamel() throws Exception {
+        AtomicReference<Thread> timer = new AtomicReference<>();
+        a.context.getShutdownStrategy().setTimeout(1); // Camel never ends the exchange
+        a.route(TestRoutes.of(r -> r.from("timer:t?period=20&delay=0")
+                        // Awaitility would fail the tests that run beside this one.
+.process(exchange -> Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {}))
+.process(exchange -> timer.set(Thread.currentThread()))
+                        .process(this::work)))
+                .start();
+
+        await().atMost(PATIENCE).until(() -> timer.get() != null && !timer.get().isAlive());
+    }
+
+    private List<String> forEachShape(String prefix) {
+        return shapes.keySet().stream().map(prefix::concat).toList();
+    }
+
+    /** Runs each shape under a dead letter channel, until its consumer has deleted its file. */
+    private void importOneFileEach() throws Exception {
+        for (String name : shapes.keySet()) {
+            Files.writeString(folder.resolve(name), "input");
+        }
+        a.context
+                .getRegistry()
+                .bind(
+                        "required",
+                        new SpringTransactionPolicy(
+                                new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"))));
+        a.route(TestRoutes.of(r -> {
+                    r.errorHandler(r.deadLetterChannel("direct:handler"));
+                    r.from("direct:commit").transacted().log("written");
+                    r.from("direct:handler").process(handler);
+                    r.from("direct:work").process(this::work);
+                    r.from("direct:bare").errorHandler(r.noErrorHandler()).process(this::work);
+                    shapes.forEach((name, shape) -> shape.accept(r.from("master:orders:file:" + folder
+                                    + "?delete=true&initialDelay=0&delay=50&bridgeErrorHandler=true&fileName=" + name)
+                            .routeId(name)));
+                }))
+                .start();
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(folder).isEmptyDirectory();
+            assertThat(a.context.getInflightRepository().size()).isZero();
+        });
+    }
+}
