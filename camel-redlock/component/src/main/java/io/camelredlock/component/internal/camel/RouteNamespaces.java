@@ -43,6 +43,13 @@ public final class RouteNamespaces {
         return HAS_MASTER && Master.isEndpoint(route.getEndpoint());
     }
 
+    /** Whether only ClusteredRoutePolicies keep the route from working, and none of them takes this member for the leader. */
+    public static boolean standsByUnderPolicy(Route route) {
+        return !isMaster(route)
+                && stopsWithLeadership(route)
+                && route.getRoutePolicyList().stream().noneMatch(Clustered::leads);
+    }
+
     public static Stream<String> namespacesOf(Route route) {
         Stream<String> ofMaster = isMaster(route) ? Stream.of(Master.namespaceOf(route.getEndpoint())) : Stream.empty();
         return Stream.concat(ofMaster, route.getRoutePolicyList().stream().flatMap(RouteNamespaces::namespacesOf));
@@ -102,6 +109,10 @@ public final class RouteNamespaces {
 
         static boolean isPolicy(Object policy) {
             return policy instanceof ClusteredRoutePolicy;
+        }
+
+        static boolean leads(Object policy) {
+            return policy instanceof ClusteredRoutePolicy clustered && clustered.isLeader();
         }
 
         static boolean isListener(Object listener) {

@@ -24,12 +24,18 @@ public final class ClusterViews {
     private final LocalMember member;
     private final PartitionRoutes partitions;
     private final Map<String, NamespaceElection> elections = new ConcurrentHashMap<>();
+    private final FollowerRouteWatch followers;
     private final List<Consumer<NamespaceElection>> watchers = new CopyOnWriteArrayList<>();
 
     ClusterViews(ServiceSettings service, LocalMember member, PartitionRoutes partitions) {
         this.service = service;
         this.member = member;
         this.partitions = partitions;
+        this.followers = new FollowerRouteWatch(member, elections.values());
+    }
+
+    FollowerRouteWatch followers() {
+        return followers;
     }
 
     public LocalMember member() {
@@ -87,6 +93,7 @@ public final class ClusterViews {
                 member.members(),
                 namespaces,
                 new TreeMap<>(shares),
-                missing);
+                missing,
+                followers.routeIds());
     }
 }

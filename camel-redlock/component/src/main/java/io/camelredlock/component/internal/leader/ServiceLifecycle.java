@@ -7,7 +7,9 @@ import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.fitness.ConsumerEvents;
+import io.camelredlock.component.internal.outline.ClusteredRouteWarnings;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -101,6 +103,12 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
         }
         mbeans.registerAll();
         followContext();
+        ClusteredRouteWarnings.check(context.getRoutes());
+    }
+
+    @Override
+    public void onRoutesAdd(Collection<Route> routes) {
+        ClusteredRouteWarnings.check(routes);
     }
 
     @Override
@@ -147,6 +155,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     private void startWatches(CamelEngine engine) {
         engine.repeat(CONTEXT_CHECK, "follow the state of the context", this::followContext);
         partitions.followReloads(service.getCamelContext(), engine);
+        views.followers().start(engine);
         if (service.isBalance()) {
             member.startBalancing(engine, views.elections());
         }

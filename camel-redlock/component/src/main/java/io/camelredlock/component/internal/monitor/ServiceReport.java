@@ -13,6 +13,7 @@ import java.util.Set;
  * @param members the ids of all members of the cluster
  * @param shares how many namespaces each member should lead, by its id; empty unless the service balances
  * @param missingPartitions the ids of the partitions' routes that have been removed
+ * @param routesOnFollower the ids of the routes with a ClusteredRoutePolicy that run although this member follows
  */
 public record ServiceReport(
         String service,
@@ -21,7 +22,8 @@ public record ServiceReport(
         Set<String> members,
         List<NamespaceReport> namespaces,
         Map<String, Integer> shares,
-        List<String> missingPartitions)
+        List<String> missingPartitions,
+        List<String> routesOnFollower)
         implements EngineReport {
 
     /** The routes of all namespaces that do not work although this member leads. */
@@ -45,6 +47,9 @@ public record ServiceReport(
         if (!missingPartitions.isEmpty()) {
             map.put("missingPartitions", missingPartitions);
         }
+        if (!routesOnFollower.isEmpty()) {
+            map.put("routesOnFollower", routesOnFollower);
+        }
         map.put("namespaces", namespaces.stream().map(NamespaceReport::asMap).toList());
         return map;
     }
@@ -60,6 +65,11 @@ public record ServiceReport(
         namespaces.forEach(namespace -> text.append("  ").append(namespace).append('\n'));
         if (!missingPartitions.isEmpty()) {
             text.append("  MISSING PARTITIONS ").append(missingPartitions).append('\n');
+        }
+        if (!routesOnFollower.isEmpty()) {
+            text.append("  ROUTES RUN ON THIS FOLLOWER ")
+                    .append(SafeText.line(routesOnFollower))
+                    .append('\n');
         }
         return text.toString();
     }
