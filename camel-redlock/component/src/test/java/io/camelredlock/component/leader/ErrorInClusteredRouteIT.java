@@ -203,8 +203,8 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         a.context.getShutdownStrategy().setTimeout(1); // Camel never ends the exchange
         a.route(TestRoutes.of(r -> r.from("timer:t?period=20&delay=0")
                         // Awaitility would fail the tests that run beside this one.
-.process(exchange -> Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {}))
-.process(exchange -> timer.set(Thread.currentThread()))
+                        .process(exchange -> Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {}))
+                        .process(exchange -> timer.set(Thread.currentThread()))
                         .process(this::work)))
                 .start();
 
