@@ -152,6 +152,18 @@ final class QuickHandOverIT {
                 .start());
     }
 
+    /** The earlier leader may still work on the last item, and acknowledges it only then. */
+    @Test
+    void aSendToAQueueOutsideTheNamespaceKeepsIt() throws Exception {
+        TestMember a = TestMember.of(start(1), "a").route(TestRoutes.of(r -> {
+            r.from("master:orders:timer:job").routeId("job").to("direct:queue");
+            r.from("direct:queue").to("seda:imports");
+        }));
+        opened.add(a);
+
+        assertEachTermKeepsIt(a.start());
+    }
+
     /** Contexts of one name would share a Quartz scheduler, and the first to stop would shut it down. */
     private TestMember alone(String source) throws Exception {
         TestMember member = TestMember.of(start(1), UUID.randomUUID().toString());

@@ -36,12 +36,17 @@ public final class PrivateFields {
     }
 
     /** Returns false if the field has kept its value. */
-    public static boolean write(Object target, String name, Class<?> expected, Object value) {
+    public static boolean write(Object target, String name, Class<?> expected, @Nullable Object value) {
+        return write(target.getClass(), target, name, expected, value);
+    }
+
+    /** Writes the field of this superclass, even if the target's own class has one of the same name. */
+    public static boolean write(Class<?> owner, Object target, String name, Class<?> expected, @Nullable Object value) {
         try {
-            find(target.getClass(), name, expected).set(target, value);
+            find(owner, name, expected).set(target, value);
             return true;
         } catch (ReflectiveOperationException | RuntimeException unwritable) {
-            report(target.getClass(), name, unwritable);
+            report(owner, name, unwritable);
             return false;
         }
     }
@@ -84,6 +89,7 @@ public final class PrivateFields {
                 "master: routes cannot finish their running exchanges at a stop or a move, nor retry a failed start";
             case "this$0", "leaderPool", "service", "budget", "latch" ->
                 "master: routes start a second after each hand-over";
+            case "processor" -> "a stopping member hands its master: routes over only when all its routes have drained";
             case "namespace" ->
                 "every namespace waits for the routes of all ClusteredRoutePolicies before it is released";
             case "transactionActive" -> "a lock that is kept until a commit also waits for the afterCommit callbacks";

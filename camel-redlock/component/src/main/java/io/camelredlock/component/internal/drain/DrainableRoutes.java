@@ -25,7 +25,10 @@ public final class DrainableRoutes implements DrainableWork {
     private final List<MasterRouteShutdown> masters = new ArrayList<>();
     private final List<RouteInputGate> inputs = new ArrayList<>();
 
-    /** The routes whose exchanges must end before a move, even if their consumers cannot be suspended. */
+    /** The routes whose delegates must have stopped before the release. */
+    private final List<MasterRouteShutdown> connected = new ArrayList<>();
+
+    /** The routes whose exchanges must end, even if their consumers cannot be suspended. */
     private final List<Route> spared = new ArrayList<>();
 
     /** Suspending a consumer and completing an aggregator may block, so they run on the threads of the routes. */
@@ -48,14 +51,26 @@ public final class DrainableRoutes implements DrainableWork {
         List<Route> routes = index.under(view.getNamespace());
         DrainableRoutes work = new DrainableRoutes(
                 threads, routes.stream().map(RouteWorkProbe::losing).toList());
-        routes.stream()
+        work.connected.addAll(mastersAmong(routes));
+        work.connected.removeIf(master -> !master.runsUnder(view) && !master.isDown());
+        work.connected.stream().filter(master -> master.runsUnder(view)).forEach(master -> {
+            work.inputs.add(master.input());
+            work.masters.add(master);
+            work.aboutToStart.add(() -> !master.input().isFinishing() && master.runsUnder(view));
+        });
+        return work;
+    }
+
+    private static List<MasterRouteShutdown> mastersAmong(List<Route> routes) {
+        return routes.stream()
                 .flatMap(route -> MasterRouteShutdown.of(route).stream())
-                .filter(master -> master.runsUnder(view))
-                .forEach(master -> {
-                    work.inputs.add(master.input());
-                    work.masters.add(master);
-                    work.aboutToStart.add(() -> !master.input().isFinishing() && master.runsUnder(view));
-                });
+                .toList();
+    }
+
+    /** The work of the {@code master:} routes alone, whose input a stopping context has closed. */
+    public static DrainableRoutes ofMasters(CamelClusterView view, RoutesByNamespace index, Executor threads) {
+        DrainableRoutes work = atLoss(view, index, threads);
+        work.spared.addAll(index.mastersOf(view.getNamespace()));
         return work;
     }
 
@@ -74,10 +89,11 @@ public final class DrainableRoutes implements DrainableWork {
      * The work while Camel stops the context: that of the namespace's routes and of unclustered routes, which they may
      * feed. If the namespace has no routes, its work may run anywhere, so all routes must stop.
      */
-    public static DrainableRoutes atStop(String namespace, RoutesByNamespace index) {
+    public static DrainableRoutes atStop(String namespace, RoutesByNamespace index, Executor threads) {
         List<Route> routes = index.under(namespace);
         DrainableRoutes work = new DrainableRoutes(
-                Runnable::run, routes.stream().map(RouteWorkProbe::stopping).toList());
+                threads, routes.stream().map(RouteWorkProbe::stopping).toList());
+        work.connected.addAll(mastersAmong(routes));
         work.shared = routes.isEmpty() ? index.watchEverything() : index.watchUnclustered();
         return work;
     }
@@ -109,7 +125,7 @@ public final class DrainableRoutes implements DrainableWork {
         advance();
         return masters.stream().noneMatch(master -> master.isRetrying())
                 && inputs.stream().allMatch(input -> !input.isOpen() && input.unfinished() == 0)
-                && spared.stream().allMatch(route -> RouteWorkProbe.inflight(route) == 0);
+                && spared.stream().noneMatch(RouteWorkProbe::isBusy);
     }
 
     @Override
@@ -126,6 +142,23 @@ public final class DrainableRoutes implements DrainableWork {
         RouteWorkSnapshot others = shared.after(lastShared);
         lastShared = others;
         return own.and(others);
+    }
+
+    @Override
+    public void stopConsumers() {
+        for (MasterRouteShutdown master : connected) {
+            master.stopDelegate(threads);
+        }
+    }
+
+    @Override
+    public boolean isConnected() {
+        for (MasterRouteShutdown master : connected) {
+            if (!master.delegate().isStopped()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -2,7 +2,7 @@
 package io.camelredlock.component.internal.drain;
 
 /**
- * The work under a leadership that is about to end, as one drain sees it. Only {@link #isFinished} and {@link #read} run
+ * The work under a leadership that is about to end, as one drain sees it. Only {@link #isFinished}, {@link #read} and {@link #isConnected} run
  * the application's code, and so may block. Thread-safe.
  */
 public interface DrainableWork {
@@ -19,8 +19,16 @@ public interface DrainableWork {
     /** Resumes the consumers that {@link #closeInput} has suspended and nobody has stopped since. */
     void openInput();
 
-    /** Reads whether the next leader could start now. */
+    /** Reads whether the work has ended, and no more can begin. */
     RouteWorkSnapshot read();
+
+    /** Begins to stop the suspended consumers that no listener will stop. Call it only when the work has ended. */
+    default void stopConsumers() {}
+
+    /** Whether a consumer may still have its connection, although it starts no work. */
+    default boolean isConnected() {
+        return false;
+    }
 
     /** Whether a reading may query an aggregation repository. */
     boolean isCostlyToRead();

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The orderly end of one term: it closes the input, finishes the work, tells the listeners and releases the lease. Camel
+ * The orderly end of one term: it closes the input, finishes the work, tells the listeners, and releases the lease when the consumers have stopped. Camel
  * has no event for the end of work, so the {@code NamespaceStateMachine} polls. It calls this class under its lock; any thread
  * may read the phase and {@link #waitsFor}.
  *
@@ -54,7 +54,8 @@ public final class LeadershipDrain {
     }
 
     /** The result of one look at the work in the routes, and the phase of the drain in which that look began. */
-    public record Look(Phase phase, boolean listenersSettled, RouteWorkSnapshot reading, boolean finished) {}
+    public record Look(
+            Phase phase, boolean listenersSettled, boolean connected, RouteWorkSnapshot reading, boolean finished) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipDrain.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
@@ -67,7 +68,7 @@ public final class LeadershipDrain {
      * How many polls in a row must find no work. One is not enough, because Camel counts an exchange nowhere while it
      * moves from a queue to its route.
      */
-    private static final int AGREEING_POLLS = 3;
+    public static final int AGREEING_POLLS = 3;
 
     /** An aggregation repository is often a database, so a long drain looks at it only this often. */
     private static final Duration COSTLY_PERIOD = Duration.ofMillis(500);
@@ -88,6 +89,7 @@ public final class LeadershipDrain {
     private volatile boolean looking;
     private volatile long lookBeganNanos;
     private long nextLookNanos;
+    private long quietSinceNanos;
 
     /** A drain that begins before the member has stepped down is a move. It fails no exchange: it becomes overdue. */
     public LeadershipDrain(DrainPort around, DrainableWork work, Reason reason, boolean steppedDown) {
@@ -174,7 +176,12 @@ public final class LeadershipDrain {
         Phase began = phase;
         try {
             boolean settled = around.areListenersSettled(); // first, because a listener may still start a route
-            return new Look(began, settled, around.review(work.read()), began == Phase.FINISHING && isFinished());
+            return new Look(
+                    began,
+                    settled,
+                    work.isConnected(),
+                    around.review(work.read()),
+                    began == Phase.FINISHING && isFinished());
         } catch (RuntimeException | Error unexpected) {
             if (!failed) {
                 failed = true;
@@ -183,7 +190,7 @@ public final class LeadershipDrain {
                         name(),
                         unexpected);
             }
-            return new Look(began, false, new RouteWorkSnapshot(Activity.BUSY, List.of()), false);
+            return new Look(began, false, true, new RouteWorkSnapshot(Activity.BUSY, List.of()), false);
         }
     }
 
@@ -192,7 +199,7 @@ public final class LeadershipDrain {
         Activity before = reading.activity();
         reading = look.reading();
         if (phase == Phase.STOPPING && look.phase() == phase) {
-            awaitStop(before, look.listenersSettled());
+            awaitStop(before, look);
         } else if (phase == Phase.FINISHING) {
             awaitWork(look.finished() || (steppedDown && reading.activity() == Activity.FORCED));
         }
@@ -259,15 +266,28 @@ public final class LeadershipDrain {
         tellListeners();
     }
 
-    private void awaitStop(Activity before, boolean listenersSettled) {
+    private void awaitStop(Activity before, Look look) {
         Activity now = reading.activity();
-        boolean isEnd = now == Activity.FORCED || (now == Activity.QUIET && listenersSettled);
+        boolean isEnd = now == Activity.FORCED || (now == Activity.QUIET && look.listenersSettled());
         agreeing = !isEnd ? 0 : now == before ? agreeing + 1 : 1;
-        if (agreeing >= AGREEING_POLLS) {
+        if (agreeing == AGREEING_POLLS) {
+            quietSinceNanos = around.nanos();
+        }
+        if (agreeing >= AGREEING_POLLS && now == Activity.QUIET && look.connected()) {
+            stopConsumers();
+        } else if (agreeing >= AGREEING_POLLS) {
             tellListeners();
             if (now == Activity.FORCED || around.areListenersSettled()) {
                 end(now == Activity.QUIET);
             }
+        }
+    }
+
+    /** A partner may allow only one connection, so the lease is not released while a consumer may have one. */
+    private void stopConsumers() {
+        work.stopConsumers();
+        if (Duration.ofNanos(around.nanos() - quietSinceNanos).compareTo(around.shutdownTimeout()) > 0) {
+            end(false);
         }
     }
 

@@ -3,7 +3,10 @@ package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteStopState;
+import io.camelredlock.component.internal.engine.CoalescingTask;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.Consumer;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
@@ -27,6 +30,8 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     private final Consumer master;
     private final ShutdownRoute configured;
     private final RouteInputGate input;
+    private final MasterDelegate delegate;
+    private final AtomicBoolean mayStopDelegate = new AtomicBoolean();
 
     /** Whether a {@code MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
     private volatile boolean retrying;
@@ -36,6 +41,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         this.master = route.getConsumer();
         this.configured = route.getShutdownRoute();
         this.input = new RouteInputGate(route, () -> delegateOf(route));
+        this.delegate = new MasterDelegate(route, input);
     }
 
     /** Called before each start of the route's consumer. Camel starts it again if it aborts a stop. */
@@ -63,7 +69,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     /** Returns the delegate, null while there is none, or {@link PrivateFields#UNKNOWN}. */
     public static @Nullable Object delegateOf(Route route) {
         Consumer master = route.getConsumer();
-        return master == null ? null : PrivateFields.read(master, "delegatedConsumer", Consumer.class);
+        return master == null ? null : MasterDelegate.of(master);
     }
 
     /** Returns the view of a started route, null, or {@link PrivateFields#UNKNOWN}. */
@@ -85,12 +91,31 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         return input;
     }
 
-    /** Closes the input of the route, because the route or its context stops. */
-    public void beginStop() {
-        input.setStopping(true);
+    public MasterDelegate delegate() {
+        return delegate;
     }
 
-    /** Stops the consumer at once on a follower, and if the delegate cannot be suspended. */
+    /** Whether Camel stops the route's consumer or has stopped it. */
+    boolean isDown() {
+        return !ServiceHelper.isStarted(master) && !ServiceHelper.isSuspended(master);
+    }
+
+    /** Closes the input of the route, because its context stops. */
+    public void contextStops() {
+        input.setStopping(true);
+        mayStopDelegate.set(true);
+    }
+
+    /**
+     * Begins to stop the suspended delegate of a drained route, if the context stops. camel-master then hears of no loss, and
+     * Camel would stop the delegate only when the routes of all namespaces have drained.
+     */
+    void stopDelegate(Executor threads) {
+        if (mayStopDelegate.getAndSet(false)) {
+            new CoalescingTask("stop the consumer of a master: route", delegate::stopIfSuspended).signal(threads);
+        }
+    }
+
     public boolean isRetrying() {
         return retrying;
     }
@@ -99,9 +124,11 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         this.retrying = retrying;
     }
 
+    /** Stops the consumer at once on a follower, and if the delegate cannot be suspended. */
     @Override
     public void prepareShutdown(boolean suspendOnly, boolean forced) {
-        beginStop();
+        input.setStopping(true);
+        delegate.awaitStart();
         if (!input.canFinish()) {
             master.stop();
         }

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.apache.camel.Processor;
 import org.apache.camel.Route;
 import org.apache.camel.ShutdownRoute;
+import org.apache.camel.StatefulService;
 import org.apache.camel.Suspendable;
 import org.apache.camel.SuspendableService;
 import org.apache.camel.processor.aggregate.AggregateProcessor;
@@ -83,8 +84,10 @@ final class RouteInputGate {
     }
 
     /** Whether the consumer starts no more work. */
-    boolean isSuspended() {
-        return isFinishing() && ServiceHelper.isSuspended(finishing);
+    boolean isClosed() {
+        return isFinishing()
+                && finishing instanceof StatefulService consumer
+                && (consumer.isSuspended() || consumer.isStopping() || consumer.isStopped());
     }
 
     /** Whether the consumer has been asked to finish, and its work will end. */
@@ -110,7 +113,9 @@ final class RouteInputGate {
             return 0;
         }
         int pending = finishing instanceof ShutdownAware aware ? aware.getPendingExchangesSize() : 0;
-        return pending + RouteWorkProbe.inflight(route);
+        return pending
+                + RouteWorkProbe.inflight(route)
+                + (stopping ? RunningCompletions.beforeStop(route) : RunningCompletions.count(route));
     }
 
     /** Suspends or resumes the consumer, and completes aggregators after the last exchange. May block. */
@@ -121,7 +126,8 @@ final class RouteInputGate {
         }
     }
 
-    private synchronized void adjust() {
+    /** Suspends or resumes the consumer. May block. */
+    synchronized void adjust() {
         Object consumer = consumers.get();
         boolean wanted = stopping || givingUp;
         if (wanted && !isFinishing() && (ServiceHelper.isStarted(consumer) || ServiceHelper.isSuspended(consumer))) {

@@ -24,7 +24,7 @@ final class RouteWorkProbe {
     private enum Input {
         /** The consumer does not matter, because other routes feed the route or it has no namespace. */
         ANY,
-        /** When it has stopped. */
+        /** When it has stopped, or is a {@code master:} consumer whose delegate is suspended. The drain stops that. */
         STOPPED,
         /** When it has stopped or is a {@code master:} consumer, which stays started and stops only its delegate. */
         FOLLOWING
@@ -78,6 +78,11 @@ final class RouteWorkProbe {
         return route.getCamelContext().getInflightRepository().size(route.getRouteId());
     }
 
+    /** Whether an exchange of the route runs a step or a completion. */
+    static boolean isBusy(Route route) {
+        return inflight(route) > 0 || RunningCompletions.count(route) > 0;
+    }
+
     boolean isCostlyToRead() {
         return finishing != null && finishing.hasAggregator();
     }
@@ -88,6 +93,10 @@ final class RouteWorkProbe {
         }
 
         int running = inflight.size(id);
+        if (running == 0 && RunningCompletions.count(route) > 0) {
+            wasBusy = wasBusy && context.getRoute(id) == null; // otherwise Camel's counter can be trusted
+            return reading(Activity.BUSY, "the completions"); // also of a stopped route: they have their own timeout
+        }
         if (running > 0 || pending() > 0) {
             wasBusy = true;
             String what = running == 0
@@ -118,10 +127,10 @@ final class RouteWorkProbe {
         if (input == Input.ANY || consumer == null || consumer.isStopped()) {
             return false;
         }
-        if (finishing != null && finishing.isSuspended()) {
-            return false;
+        if (input == Input.STOPPED) {
+            return finishing == null || !finishing.isClosed();
         }
-        return input == Input.STOPPED || !master || !consumer.isStarted();
+        return !master || !(consumer.isStarted() || consumer.isSuspended());
     }
 
     private boolean isStopped() {

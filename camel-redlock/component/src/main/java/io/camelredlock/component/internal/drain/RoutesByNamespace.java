@@ -90,7 +90,7 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
 
     /** Whether an exchange runs in a route of the namespace at this moment. */
     public boolean isBusy(String namespace) {
-        return under(namespace).stream().anyMatch(route -> RouteWorkProbe.inflight(route) > 0);
+        return under(namespace).stream().anyMatch(RouteWorkProbe::isBusy);
     }
 
     /** Watches the exchanges of the routes that belong to no namespace. */

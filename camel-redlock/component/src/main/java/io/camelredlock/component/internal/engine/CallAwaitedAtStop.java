@@ -49,7 +49,12 @@ public record CallAwaitedAtStop(
 
     /** Camel holds the lock of its context throughout the stop, and {@code stopRoute} and its like need that lock. */
     private boolean waitsForContext(Thread running) {
-        return context.isStopping() && waitsForLockOf(running, "org\\.apache\\.camel\\S+CamelContext");
+        return context.isStopping() && waitsForLockOfContext(running);
+    }
+
+    /** Whether the thread waits for the lock that Camel holds while it stops a route or the context. */
+    public static boolean waitsForLockOfContext(Thread running) {
+        return waitsForLockOf(running, "org\\.apache\\.camel\\S+CamelContext");
     }
 
     private static boolean waitsForLockOf(Thread thread, String classPattern) {

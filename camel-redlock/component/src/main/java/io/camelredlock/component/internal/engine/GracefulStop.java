@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>Spring finishes HTTP requests and message listeners, and the starter lets scheduled methods finish.
  *   <li>{@link #beforeRoutes}: the member steps down, and closes the input of its {@code master:} routes. Routes from
- *       {@code redlock:} hear of the loss now, because Camel still runs them and their targets.
+ *       {@code redlock:} hear of the loss when those have finished, or after one ttl, while Camel still runs them and their
+ *       targets. That wait is not part of the timeout below, which must leave them time to answer.
  *   <li>Camel drains and stops its routes, and so waits for the locked calls that their steps make.
  *   <li>Meanwhile each namespace, as soon as its own routes have drained, tells the application's listeners, and releases its lease
  *       when they have returned. {@link #afterRoutes} waits for the last of them. No later step delays a hand-over.

@@ -24,6 +24,12 @@ record LeadershipStopSteps(CamelContext context, LocalMember member, Collection<
 
     @Override
     public List<CallAwaitedAtStop> stepDown() {
+        List<NamespaceElection> observed = new ArrayList<>();
+        for (NamespaceElection election : elections) {
+            if (election.listeners().holdRoutesBack()) {
+                observed.add(election);
+            }
+        }
         if (!member.isLeaving()) {
             member.beginLeaving();
             member.engine().schedule(SILENT_DRAIN, this::logDrain);
@@ -33,7 +39,7 @@ record LeadershipStopSteps(CamelContext context, LocalMember member, Collection<
         List<CallAwaitedAtStop> calls = new ArrayList<>(member.listenerCalls().underWay(context));
         elections.forEach(NamespaceElection::followContext);
         member.balancer().ifPresent(Balancer::wake);
-        led().forEach(election -> calls.addAll(election.listeners().tellRoutes()));
+        calls.addAll(LossAfterWork.tellAll(observed, member));
         member.listenerCalls().awaitPolicies();
         return calls;
     }

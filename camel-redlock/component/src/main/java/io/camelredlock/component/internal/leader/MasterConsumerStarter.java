@@ -4,6 +4,9 @@ package io.camelredlock.component.internal.leader;
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.drain.MasterDelegate;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.outline.UnawaitedWork;
 import io.camelredlock.core.LeaderElection;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +23,8 @@ import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Consumer;
 import org.apache.camel.Endpoint;
+import org.apache.camel.Route;
+import org.apache.camel.RouteAware;
 import org.apache.camel.StatefulService;
 import org.apache.camel.spi.ExecutorServiceManager;
 import org.apache.camel.support.ScheduledPollEndpoint;
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It skips the second after an orderly hand-over. It keeps it while the application may still be starting, and whenever an
  * earlier leader may not have released: the second is then a margin for that leader's last exchange. It also keeps it for a
- * cron schedule, and if the namespace has other listeners, which may use that second to prepare what the route needs.
+ * cron schedule, for a route with {@link UnawaitedWork}, and if the namespace has other listeners, which may use that second to prepare what the route needs.
  *
  * <p>It runs the task only within the term for which camel-master scheduled it, and repeats it only while the start fails and the
  * task has attempts left. After that, {@link MasterConsumerRetry} takes over. The thread ends when no task is left.
@@ -55,6 +60,8 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
     private static final Duration STARTING = Duration.ofMillis(1_250);
 
     private final Consumer master;
+    private final @Nullable Route route;
+    private final Optional<MasterDelegate> delegate;
     private final CamelContext context;
     private final Supplier<Optional<LeaderElection>> election;
     private final BooleanSupplier onlyMastersListen;
@@ -70,6 +77,9 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
             Runnable remindMaster) {
         super(1, threads);
         this.master = master;
+        this.route = master instanceof RouteAware aware ? aware.getRoute() : null;
+        this.delegate =
+                Optional.ofNullable(route).flatMap(MasterRouteShutdown::of).map(MasterRouteShutdown::delegate);
         this.context = master.getEndpoint().getCamelContext();
         this.election = election;
         this.onlyMastersListen = onlyMastersListen;
@@ -95,7 +105,7 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
         if (RouteNamespaces.isMasterListener(listener)
                 && MasterStartTask.isReadable()
                 && PrivateFields.read(listener, "this$0", Consumer.class) instanceof Consumer master
-                && delegateOf(master) != PrivateFields.UNKNOWN
+                && MasterDelegate.of(master) != PrivateFields.UNKNOWN
                 && PrivateFields.read(master, "leaderPool", ScheduledExecutorService.class)
                         instanceof ScheduledExecutorService original) {
             ExecutorServiceManager threads =
@@ -127,6 +137,7 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
                 && isPastStart
                 && onlyMastersListen.getAsBoolean()
                 && !followsCalendar(master.getEndpoint())
+                && (route == null || !UnawaitedWork.isShownBy(route))
                 && followsRelease(attempts.term);
         ScheduledFuture<?> scheduled = super.scheduleWithFixedDelay(attempts, skipsDelay ? 0 : delay, period, unit);
         attempts.schedule.complete(scheduled);
@@ -158,8 +169,16 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
                 .isPresent();
     }
 
-    private static @Nullable Object delegateOf(Consumer master) {
-        return PrivateFields.read(master, "delegatedConsumer", Consumer.class);
+    /** Call this before camel-master hears of the leadership. */
+    void beforeEvent() {
+        delegate.ifPresent(MasterDelegate::remember);
+    }
+
+    /** camel-master calls this right before it stops its delegate, whoever stops the consumer of the route. */
+    @Override
+    public void shutdown() {
+        super.shutdown();
+        delegate.ifPresent(MasterDelegate::awaitStart);
     }
 
     /** The runs of one task of camel-master. Confined to the executor's thread. */
@@ -179,14 +198,15 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
         public void run() {
             boolean repeats = false;
             try {
-                repeats = isDue() && fails();
+                BooleanSupplier attempt = () -> isDue() && fails();
+                repeats = delegate.isPresent() ? delegate.get().start(attempt) : attempt.getAsBoolean();
             } finally {
                 if (!repeats) {
                     schedule.join().cancel(false);
                     task.ifPresent(MasterStartTask::end);
                 }
             }
-            if (!isInTerm()) {
+            if (!isInTerm() || !election.get().orElseThrow().isLeader()) {
                 // A new term needs a task of its own, and camel-master ignores a loss until it has created the
                 // consumer.
                 remindMaster.run();
@@ -198,7 +218,7 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
         }
 
         private boolean isDue() {
-            boolean isUp = delegateOf(master) instanceof StatefulService consumer && !consumer.isStopped();
+            boolean isUp = MasterDelegate.of(master) instanceof StatefulService consumer && !consumer.isStopped();
             return isInTerm()
                     && !isUp
                     && task.map(MasterStartTask::hasAttemptsLeft).orElse(true);

@@ -397,7 +397,7 @@ public final class NamespaceElection implements ElectionHandle {
             }
             return switch (reason) {
                 case MOVE -> DrainableRoutes.atMove(view, member.routes(), threads);
-                case STOP -> DrainableRoutes.atStop(namespace(), member.routes());
+                case STOP -> DrainableRoutes.atStop(namespace(), member.routes(), threads);
                 case RESIGN, DISABLE, SUSPEND, UNUSED -> DrainableRoutes.atLoss(view, member.routes(), threads);
             };
         }

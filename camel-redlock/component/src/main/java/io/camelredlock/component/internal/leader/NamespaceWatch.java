@@ -59,6 +59,10 @@ public final class NamespaceWatch {
         listener.feeds(delivery, isAtEarlierEvent);
     }
 
+    boolean holdsLossBack() {
+        return listener.holdsLossBack();
+    }
+
     boolean isMemberLeaving() {
         return views != null && views.member().isLeaving();
     }

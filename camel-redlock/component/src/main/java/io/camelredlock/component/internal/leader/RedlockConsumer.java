@@ -50,7 +50,7 @@ public final class RedlockConsumer extends DefaultConsumer {
                 new CallAwaitedAtStop(
                         endpoint.getCamelContext(),
                         "the route " + getRouteId(),
-                        () -> delivery.isSettled() || dropIfEndingApplication(),
+                        () -> (!started.holdsLossBack() && delivery.isSettled()) || dropIfEndingApplication(),
                         delivery::thread),
                 () -> isAtEarlierEvent);
         started.start();
@@ -79,6 +79,9 @@ public final class RedlockConsumer extends DefaultConsumer {
             return;
         }
         NamespaceSnapshot now = open.state();
+        if (open.holdsLossBack()) {
+            return;
+        }
         isAtEarlierEvent = !open.isMemberLeaving(); // after the state, so that the stop's loss never counts as earlier
         NamespaceSnapshot before = delivered;
         delivered = now;

@@ -15,6 +15,7 @@ final class RedlockConsumerListener implements CamelClusterEventListener.Leaders
     private final Runnable changed;
     private volatile Optional<CallAwaitedAtStop> route = Optional.empty();
     private volatile BooleanSupplier isAtEarlierEvent = () -> false;
+    private volatile boolean holdsLossBack;
 
     RedlockConsumerListener(Runnable changed) {
         this.changed = changed;
@@ -22,10 +23,20 @@ final class RedlockConsumerListener implements CamelClusterEventListener.Leaders
 
     @Override
     public void leadershipChanged(CamelClusterView view, @Nullable CamelClusterMember leader) {
-        signal();
+        changed.run();
     }
 
-    void signal() {
+    /** Until {@link #tellLoss}, no other event may bring the news of the loss with it. */
+    void holdLossBack() {
+        holdsLossBack = true;
+    }
+
+    boolean holdsLossBack() {
+        return holdsLossBack;
+    }
+
+    void tellLoss() {
+        holdsLossBack = false;
         changed.run();
     }
 

@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.internal.balance.PartitionRoutes;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.RunningCompletions;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.fitness.ConsumerEvents;
 import io.camelredlock.component.internal.outline.ClusteredRouteWarnings;
@@ -39,6 +40,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     private final ClusterViews views;
     private final ServiceMBeans mbeans;
     private final ViewUsers users = new ViewUsers();
+    private final RunningCompletions.Terms terms = this::tokenOf;
 
     /** The factories reach the hidden constructors of public types. */
     public ServiceLifecycle(
@@ -116,9 +118,24 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
         if (route != null && added.equals(route.getConsumer())) {
             ConsumerEvents.attachTo(route);
         }
-        if (route != null && added.equals(route.getConsumer()) && RouteNamespaces.isMaster(route)) {
-            MasterRouteShutdown.attachTo(route);
+        if (route != null && added.equals(route.getConsumer())) {
+            if (RouteNamespaces.isMaster(route)) {
+                MasterRouteShutdown.attachTo(route);
+            }
+            RunningCompletions.attachTo(route, terms, this::nanos);
         }
+    }
+
+    private long tokenOf(String namespace) {
+        return views.peek(namespace)
+                .map(election -> election.fencingToken().orElse(0))
+                .orElse(0L);
+    }
+
+    private long nanos() {
+        return member.engineIfOpen()
+                .map(open -> open.redlock().ticker().nanos())
+                .orElse(0L);
     }
 
     private void followContext() {
@@ -131,7 +148,10 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
      */
     @Override
     public void onContextStopping(CamelContext context) {
-        context.getRoutes().forEach(route -> MasterRouteShutdown.of(route).ifPresent(MasterRouteShutdown::beginStop));
+        for (Route route : context.getRoutes()) {
+            RunningCompletions.contextStops(route);
+            MasterRouteShutdown.of(route).ifPresent(MasterRouteShutdown::contextStops);
+        }
         member.engineIfOpen().ifPresent(open -> open.stop().beforeRoutes(leaving(), open));
     }
 

@@ -156,9 +156,15 @@ public final class ViewListeners {
                         listener.delivery::thread));
     }
 
+    /** Keeps all news from the routes from {@code redlock:} until {@link #tellRoutes}. Returns false if there are none. */
+    boolean holdRoutesBack() {
+        routeListeners().forEach(RedlockConsumerListener::holdLossBack);
+        return routeListeners().findAny().isPresent();
+    }
+
     /** Tells the routes from {@code redlock:} the present state, although the other listeners are held back. */
     List<CallAwaitedAtStop> tellRoutes() {
-        routeListeners().forEach(RedlockConsumerListener::signal);
+        routeListeners().forEach(RedlockConsumerListener::tellLoss);
         Redlock engine = member.engine().redlock();
         long end = engine.ticker().nanos() + engine.options().ttl().toNanos();
         return routeListeners()
@@ -232,6 +238,7 @@ public final class ViewListeners {
 
         private void deliverChanges(Update update) {
             if (listener instanceof CamelClusterEventListener.Leadership leadership && !update.equals(delivered)) {
+                masterStart.ifPresent(MasterConsumerStarter::beforeEvent);
                 delivered = update;
                 callListener(() ->
                         leadership.leadershipChanged(view, view.getLeader().orElse(null)));

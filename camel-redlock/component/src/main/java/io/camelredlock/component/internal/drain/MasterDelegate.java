@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.drain;
+
+import io.camelredlock.component.internal.camel.PrivateFields;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.apache.camel.Consumer;
+import org.apache.camel.Processor;
+import org.apache.camel.Route;
+import org.apache.camel.StatefulService;
+import org.apache.camel.support.DefaultConsumer;
+import org.apache.camel.support.service.ServiceHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The real consumer of a {@code master:} route, which camel-master creates anew in each term. Thread-safe.
+ *
+ * <p>camel-master creates and starts it on a thread of its own, and a stop of the route does not see that. So the stop waits a
+ * short time for such a start, and then treats the delegate as any other. It cannot wait for longer, because the start may need
+ * a lock that the stop holds. A start that ends later stops its own delegate, and the drain waits for that.
+ *
+ * <p>Camel 4.22.1 checks the leadership again before it publishes the delegate.
+ */
+public final class MasterDelegate {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MasterDelegate.class);
+    private static final Duration WAIT_FOR_START = Duration.ofSeconds(3);
+    private static final String FIELD = "delegatedConsumer";
+
+    private final Route route;
+    private final Consumer master;
+    private final RouteInputGate input;
+    private final ReentrantLock starting = new ReentrantLock();
+    private volatile boolean wasAwaited;
+    private volatile @Nullable Consumer remembered;
+
+    MasterDelegate(Route route, RouteInputGate input) {
+        this.route = route;
+        this.master = route.getConsumer();
+        this.input = input;
+    }
+
+    /** Returns the delegate, null while there is none, or {@link PrivateFields#UNKNOWN}. */
+    public static @Nullable Object of(Consumer master) {
+        return PrivateFields.read(master, FIELD, Consumer.class);
+    }
+
+    /** Runs an attempt of camel-master to start the delegate, and returns its result. */
+    public boolean start(BooleanSupplier attempt) {
+        starting.lock(); // a route that was suspended and resumed meanwhile would create a second delegate
+        try {
+            wasAwaited = false;
+            remembered = null;
+            return attempt.getAsBoolean();
+        } finally {
+            endStart();
+        }
+    }
+
+    private void endStart() {
+        try {
+            followRoute();
+        } catch (RuntimeException failed) {
+            LOG.warn(
+                    "Cannot stop the consumer that route {} no longer needs. Restart this member if it goes on consuming",
+                    route.getRouteId(),
+                    failed);
+        } finally {
+            starting.unlock();
+        }
+    }
+
+    /** Call this before camel-master may drop the delegate. A start that is under way would still start it. */
+    public void remember() {
+        if (starting.isLocked() && of(master) instanceof Consumer present) {
+            remembered = present;
+        }
+    }
+
+    /** Waits for a start that is under way, once and for a short time. */
+    public void awaitStart() {
+        try {
+            if (!wasAwaited && starting.tryLock(WAIT_FOR_START.toMillis(), TimeUnit.MILLISECONDS)) {
+                starting.unlock();
+            } else {
+                wasAwaited = true;
+            }
+        } catch (InterruptedException timeoutOfCamel) {
+            Thread.currentThread().interrupt();
+        }
+        remember();
+    }
+
+    /** Does to a new delegate what has been done to its route since its start began. */
+    private void followRoute() {
+        Consumer dropped = remembered;
+        if (!(of(master) instanceof Consumer present)) {
+            if (dropped != null) {
+                stopOrphan(dropped);
+            }
+        } else if (master instanceof StatefulService service && !service.isRunAllowed()) {
+            PrivateFields.write(master, FIELD, Consumer.class, null);
+            stopOrphan(present);
+        } else if (ServiceHelper.isSuspended(master)) {
+            ServiceHelper.suspendService(present);
+        } else {
+            input.adjust();
+        }
+    }
+
+    /** A route that has started again has the same steps and the same endpoint. */
+    private void stopOrphan(Consumer orphan) {
+        if (ServiceHelper.isStarted(route.getConsumer())) {
+            detachSteps(orphan);
+            orphan.stop();
+        } else {
+            ServiceHelper.stopService(orphan, orphan.getEndpoint());
+        }
+    }
+
+    /** Whether no delegate has a connection, or is about to open one. */
+    boolean isStopped() {
+        if (starting.isLocked()) {
+            return false;
+        }
+        Object present = of(master);
+        return present == null || (present instanceof StatefulService service && service.isStopped());
+    }
+
+    /** Stops a suspended delegate, which may block. Leaves it to Camel if the steps of the route would stop with it. */
+    void stopIfSuspended() {
+        if (of(master) instanceof Consumer present && ServiceHelper.isSuspended(present) && detachSteps(present)) {
+            present.stop();
+        }
+    }
+
+    /**
+     * A consumer stops the steps of its route, and with them each repository, bean and error handler that they share with
+     * other routes. No API lists those. So the consumer gets a processor that is no service, and Camel stops the steps with the route.
+     */
+    @SuppressWarnings("UnnecessaryMethodReference") // it hides that the steps are a service
+    private boolean detachSteps(Consumer delegate) {
+        Processor steps = route.getProcessor();
+        return delegate instanceof DefaultConsumer
+                && steps.equals(delegate.getProcessor())
+                && PrivateFields.write(
+                        DefaultConsumer.class, delegate, "processor", Processor.class, (Processor) steps::process);
+    }
+}

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.drain;
+
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.engine.CallAwaitedAtStop;
+import io.camelredlock.component.internal.engine.CamelEngine;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.Service;
+import org.apache.camel.ShutdownRunningTask;
+import org.apache.camel.spi.CamelInternalProcessorAdvice;
+import org.apache.camel.spi.InternalProcessor;
+import org.apache.camel.spi.ShutdownAware;
+import org.apache.camel.spi.UnitOfWork;
+import org.apache.camel.support.SynchronizationAdapter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the exchanges that have left a clustered route, but whose completions still move a file or acknowledge a message.
+ * Camel's counter of the route drops them before that. Thread-safe.
+ *
+ * <p>An exchange of the route's own consumer counts from its last step to its last completion. That of a calling route counts
+ * only while its completions run, because its further steps are no work of this namespace. An Error makes Camel skip the remaining
+ * completions, so an exchange counts for at most Camel's shutdown timeout, and only in the term in which it began.
+ *
+ * <p>A drain waits for {@link #count}. Camel's stop of the route waits too, because a completion may need the consumer's
+ * connection. But a completion may itself have asked for that stop, and Camel does not say which thread stops a single route. So
+ * that stop waits only a short time for the completions that were running when it began.
+ *
+ * <p>No Camel release up to 4.22 makes this unnecessary.
+ */
+public final class RunningCompletions implements CamelInternalProcessorAdvice<Long>, Service, ShutdownAware {
+
+    /** The terms of one cluster service. */
+    public interface Terms {
+
+        /** Returns the fencing token of the lease that this member holds for the namespace, or 0. */
+        long tokenOf(String namespace);
+    }
+
+    /** Camel asks once a second, so it waits for three. */
+    private static final Duration WAIT_FOR_POSSIBLE_CALLER = Duration.ofMillis(2_500);
+
+    private final Route route;
+    private final List<String> namespaces;
+    private final LongSupplier clock;
+    private final Set<Terms> services = new CopyOnWriteArraySet<>();
+
+    /** The oldest comes first. Guarded by this. */
+    private final Set<LastCompletion> running = new LinkedHashSet<>();
+
+    private volatile @Nullable Thread stopsContext;
+
+    private RunningCompletions(Route route, List<String> namespaces, LongSupplier clock) {
+        this.route = route;
+        this.namespaces = namespaces;
+        this.clock = clock;
+    }
+
+    /** Called before each start of the route's consumer. A restart keeps the route's advice, but drops its services. */
+    public static void attachTo(Route route, Terms service, LongSupplier clock) {
+        List<String> namespaces = RouteNamespaces.namespacesOf(route).distinct().toList();
+        if (!namespaces.isEmpty() && route.getProcessor() instanceof InternalProcessor steps) {
+            RunningCompletions known = of(route);
+            if (known == null) {
+                known = new RunningCompletions(route, namespaces, clock);
+                steps.addAdvice(known);
+            }
+            known.services.add(service);
+            known.stopsContext = null;
+            if (!route.getServices().contains(known)) {
+                route.getServices().add(known);
+            }
+        }
+    }
+
+    private static @Nullable RunningCompletions of(Route route) {
+        return route.getProcessor() instanceof InternalProcessor steps
+                ? steps.getAdvice(RunningCompletions.class)
+                : null;
+    }
+
+    /** Call this on the thread that stops the context, which may be that of a completion. */
+    public static void contextStops(Route route) {
+        RunningCompletions known = of(route);
+        if (known != null && known.stopsContext == null) {
+            known.stopsContext = Thread.currentThread();
+        }
+    }
+
+    /** Counts the exchanges for which the release of the lease waits. */
+    static int count(Route route) {
+        RunningCompletions known = of(route);
+        return known == null ? 0 : known.count(false);
+    }
+
+    /** Counts the exchanges for which the stop of the consumer waits. */
+    static int beforeStop(Route route) {
+        RunningCompletions known = of(route);
+        return known == null ? 0 : known.count(true);
+    }
+
+    private int count(boolean beforeStop) {
+        long term = term();
+        int count = 0;
+        for (LastCompletion each : unexpired()) {
+            if (each.term == term && !each.waitsForStopOfContext() && !(beforeStop && each.mayWaitForStopOfRoute())) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** Returns a number that changes with each term, and is 0 on a follower. */
+    private long term() {
+        long sum = 0;
+        for (Terms service : services) {
+            for (String namespace : namespaces) {
+                sum += service.tokenOf(namespace);
+            }
+        }
+        return sum;
+    }
+
+    private synchronized List<LastCompletion> unexpired() {
+        dropExpired();
+        return List.copyOf(running);
+    }
+
+    private synchronized void begin(LastCompletion last) {
+        dropExpired();
+        last.thread = Thread.currentThread();
+        last.sinceNanos = clock.getAsLong();
+        running.add(last);
+    }
+
+    private synchronized void end(LastCompletion last) {
+        running.remove(last);
+    }
+
+    private void dropExpired() {
+        Iterator<LastCompletion> oldest = running.iterator();
+        while (oldest.hasNext() && clock.getAsLong() - oldest.next().sinceNanos > timeoutNanos()) {
+            oldest.remove();
+        }
+    }
+
+    private long timeoutNanos() {
+        return TimeUnit.NANOSECONDS.convert(CamelEngine.shutdownTimeout(route.getCamelContext()));
+    }
+
+    @Override
+    public Long before(Exchange exchange) {
+        return term();
+    }
+
+    /** Camel runs this before it drops the exchange from its own counter, because this advice was added later. */
+    @Override
+    public void after(Exchange exchange, @Nullable Long term) {
+        UnitOfWork unit = exchange.getUnitOfWork();
+        if (unit == null || term == null || term == 0) {
+            return;
+        }
+        LastCompletion last = new LastCompletion(term);
+        if (unit.routeStackLevel() <= 1) {
+            unit.addSynchronization(last);
+            begin(last);
+        } else {
+            FirstCompletion first = new FirstCompletion(this, last);
+            if (!unit.containsSynchronization(first)) { // the caller may loop
+                unit.addSynchronization(last);
+                unit.addSynchronization(first);
+            }
+        }
+    }
+
+    @Override
+    public void prepareShutdown(boolean suspendOnly, boolean forced) {
+        long end = clock.getAsLong() + Math.min(WAIT_FOR_POSSIBLE_CALLER.toNanos(), timeoutNanos() / 2);
+        for (LastCompletion each : unexpired()) {
+            if (stopsContext == null && each.stopGoesOnNanos == null) {
+                each.stopGoesOnNanos = end;
+            }
+        }
+    }
+
+    @Override
+    public int getPendingExchangesSize() {
+        return count(true);
+    }
+
+    @Override
+    public boolean deferShutdown(ShutdownRunningTask task) {
+        return false;
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop() {}
+
+    /** Stands for one exchange, and runs after all its other completions. */
+    private final class LastCompletion extends SynchronizationAdapter {
+
+        private final long term;
+        private volatile Thread thread = Thread.currentThread();
+        private volatile @Nullable Long stopGoesOnNanos;
+        private long sinceNanos;
+
+        LastCompletion(long term) {
+            this.term = term;
+        }
+
+        boolean waitsForStopOfContext() {
+            return stopsContext != null
+                    && (thread.equals(stopsContext)
+                            || CallAwaitedAtStop.isEndingApplication(thread)
+                            || CallAwaitedAtStop.waitsForLockOfContext(thread));
+        }
+
+        boolean mayWaitForStopOfRoute() {
+            Long end = stopGoesOnNanos;
+            return (end != null && clock.getAsLong() - end >= 0) || CallAwaitedAtStop.waitsForLockOfContext(thread);
+        }
+
+        @Override
+        public void onDone(Exchange exchange) {
+            end(this);
+        }
+
+        @Override
+        public boolean allowHandover() {
+            return false;
+        }
+
+        @Override
+        public int getOrder() {
+            return Integer.MAX_VALUE; // beyond Camel's LOWEST
+        }
+    }
+
+    /** Runs before all other completions of a calling route's exchange. Those of one route and term are equal. */
+    private static final class FirstCompletion extends SynchronizationAdapter {
+
+        private final RunningCompletions counter;
+        private final LastCompletion last;
+
+        FirstCompletion(RunningCompletions counter, LastCompletion last) {
+            this.counter = counter;
+            this.last = last;
+        }
+
+        @Override
+        public void onDone(Exchange exchange) {
+            counter.begin(last);
+        }
+
+        @Override
+        public boolean allowHandover() {
+            return false;
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof FirstCompletion first && first.counter == counter && first.last.term == last.term;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(last.term);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Component;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Route;
+import org.apache.camel.model.OnCompletionDefinition;
+import org.apache.camel.model.ToDefinition;
+import org.apache.camel.util.StringHelper;
+
+/**
+ * Finds work that a clustered route leaves behind in memory, and for which the drain of its namespace does not wait. It follows
+ * calls, and the queues that are awaited. It cannot see what a bean sends, nor a target whose component the route computes.
+ */
+public final class UnawaitedWork {
+
+    private static final List<String> QUEUES = List.of("seda", "stub", "disruptor", "disruptor-vm");
+
+    private final CamelContext context;
+    private final Route source;
+    private final Set<Route> visited = new HashSet<>();
+
+    private UnawaitedWork(Route source) {
+        this.context = source.getCamelContext();
+        this.source = source;
+    }
+
+    /** True also if the route could not be read. */
+    public static boolean isShownBy(Route route) {
+        return new UnawaitedWork(route).leaves(route);
+    }
+
+    private boolean leaves(Route route) {
+        if (!visited.add(route)) {
+            return false;
+        }
+        RouteOutline outline = RouteOutlines.of(context).find(route).orElse(null);
+        if (outline == null) {
+            return true;
+        }
+        for (OutlineStep step : outline.root().reach(any -> true)) {
+            if (isNeverCounted(step) || (step.is("wireTap", "aggregate") && !isDrained(step, outline))) {
+                return true;
+            }
+            for (OutlineStep.Target target : step.targets) {
+                if (isQueue(target) && leavesThrough(step, target)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Camel has no counter for the work on the threads of these steps. */
+    private static boolean isNeverCounted(OutlineStep step) {
+        if (step.definition instanceof OnCompletionDefinition completion) {
+            String parallel = completion.getParallelProcessing();
+            return (parallel != null && !parallel.equalsIgnoreCase("false"))
+                    || completion.getExecutorService() != null
+                    || completion.getExecutorServiceBean() != null;
+        }
+        return step.is("resequence");
+    }
+
+    /** A drain asks only the steps of the routes that it stops. */
+    private boolean isDrained(OutlineStep step, RouteOutline outline) {
+        return isInNamespace(outline.route())
+                && RouteNamespaces.stopsWithLeadership(outline.route())
+                && outline.root().nested().anyMatch(step::equals);
+    }
+
+    private boolean isQueue(OutlineStep.Target target) {
+        Endpoint endpoint = target.endpoint();
+        if (endpoint != null) {
+            return EndpointInspector.isOf(endpoint, "seda", "disruptor");
+        }
+        String scheme = StringHelper.before(target.uri(), ":", "");
+        Component known = context.hasComponent(scheme);
+        String kind = known == null ? null : known.getDefaultName();
+        return QUEUES.contains(kind == null ? scheme : kind);
+    }
+
+    private boolean leavesThrough(OutlineStep step, OutlineStep.Target queue) {
+        String name = nameOf(queue.uri());
+        List<Route> readers = context.getRoutes().stream()
+                .filter(route -> name.equals(
+                        nameOf(EndpointInspector.sourceOf(route.getEndpoint()).getEndpointUri())))
+                .toList();
+        boolean isAwaited = waitsForReader(step, queue)
+                || (!readers.isEmpty() && readers.stream().allMatch(this::isInNamespace));
+        return !isAwaited || readers.stream().anyMatch(this::leaves);
+    }
+
+    private static boolean waitsForReader(OutlineStep step, OutlineStep.Target queue) {
+        Endpoint endpoint = queue.endpoint();
+        String waits =
+                endpoint == null ? "" : String.valueOf(EndpointInspector.option(endpoint, "waitForTaskToComplete"));
+        boolean expectsReply = step.definition instanceof ToDefinition send && "InOut".equals(send.getPattern());
+        return waits.equals("Always") || (waits.equals("IfReplyExpected") && expectsReply);
+    }
+
+    private boolean isInNamespace(Route route) {
+        return RouteNamespaces.namespacesOf(route)
+                .toList()
+                .containsAll(RouteNamespaces.namespacesOf(source).toList());
+    }
+
+    private static String nameOf(String uri) {
+        return StringHelper.before(uri, "?", uri).replace("://", ":");
+    }
+}

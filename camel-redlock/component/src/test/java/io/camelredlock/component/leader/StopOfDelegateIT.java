@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.leader;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.apache.camel.processor.aggregate.GroupedBodyAggregationStrategy;
+import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
+import org.apache.camel.support.service.ServiceHelper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The consumer behind {@code master:} stops with its route, and before the lease is released. */
+@Tag("slow")
+@Tag("camel-contract")
+final class StopOfDelegateIT extends LeavingLeader {
+
+    private static final String SOURCE = "master:orders:" + ConnectingEndpoint.URI;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuietNamespaceDisconnectsAndLeavesWhatABusyOneShares(boolean isAlreadyDraining) throws Exception {
+        CountDownLatch orderMayEnd = new CountDownLatch(1);
+        MemoryIdempotentRepository shared = new MemoryIdempotentRepository();
+        ConnectingEndpoint.addTo(a, stage -> {
+            if (stage.equals("disconnects")) {
+                assertThatItKeepsTheLease();
+                journal.write("has disconnected");
+            }
+        });
+        start(r -> {
+            r.from(SOURCE)
+                    .process(journal.workUntil(orderMayEnd, "order"))
+                    .idempotentConsumer(r.constant("order"), shared)
+                    .setBody(r.constant("order"))
+                    .aggregate(r.constant(1), new GroupedBodyAggregationStrategy())
+                    .completionSize(9)
+                    .forceCompletionOnStop()
+                    .process(journal.step("delivers"));
+            r.from("master:reports:timer:report?delay=0&repeatCount=1")
+                    .idempotentConsumer(r.constant("report"), shared)
+                    .process(journal.workUntil(workMayEnd, "report"));
+        });
+        awaitEntry("order begins");
+        awaitEntry("report begins");
+        if (isAlreadyDraining) {
+            end("disable");
+        }
+
+        CompletableFuture<Void> stop = beginToEnd("stop");
+        await().atMost(PATIENCE).until(a.context::isStopping);
+        orderMayEnd.countDown();
+        awaitEndOfLease();
+
+        assertThat(journal.entries()).endsWith("order ends", "delivers", "has disconnected");
+        assertThat(shared.isStarted()).as("the shared repository runs").isTrue();
+        workMayEnd.countDown();
+        assertThat(stop).succeedsWithin(PATIENCE);
+        assertThat(shared.isStopped()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stopRoute", "suspendRoute", "suspend", "stop"})
+    void aStopWaitsForAConsumerThatIsBeingCreated(String how) throws Exception {
+        holdAt("creates");
+
+        CompletableFuture<Void> end = beginToEnd(how);
+        assertThatItKeepsTheLease();
+        workMayEnd.countDown();
+
+        assertThat(end).succeedsWithin(PATIENCE);
+        assertThat(journal.entries()).endsWith("connects", "disconnects");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"creates", "prepares"})
+    void aConsumerThatStartsAfterTheStopOfItsRouteStopsBeforeTheRelease(String stage) throws Exception {
+        holdAt(stage);
+
+        end("stopRoute");
+        assertThatItKeepsTheLease();
+        workMayEnd.countDown();
+
+        awaitEndOfLease();
+        assertThat(journal.entries()).endsWith("connects", "disconnects");
+    }
+
+    @Test
+    void suchAConsumerLeavesTheStepsOfARestartedRouteRunning() throws Exception {
+        holdAt("creates");
+        end("stopRoute");
+        a.context.getRouteController().startRoute("work");
+        awaitEntry("connects");
+
+        workMayEnd.countDown();
+
+        awaitEntry("disconnects");
+        assertThat(a.consumes("work")).isTrue();
+        assertThat(a.context.getRoute("work").getProcessor()).matches(ServiceHelper::isStarted);
+    }
+
+    @Test
+    void aCreationThatHangsKeepsTheLeaseOnlyUntilTheTimeout() throws Exception {
+        a.context.getShutdownStrategy().setTimeout(1);
+        holdAt("creates");
+
+        end("disable");
+        awaitEndOfLease();
+        workMayEnd.countDown();
+
+        awaitEntry("disconnects");
+    }
+
+    /** Returns when the first consumer has come to this stage, where it waits. */
+    private void holdAt(String held) throws Exception {
+        ConnectingEndpoint.addTo(a, stage -> {
+            journal.write(stage);
+            if (stage.equals(held) && journal.count(held) == 1) {
+                workMayEnd.await();
+            }
+        });
+        start(r -> r.from(SOURCE).routeId("work").log("works"));
+        awaitEntry(held);
+    }
+}
