@@ -28,7 +28,7 @@ public final class FailoverExample {
 
     /**
      * Takes {@code --sentinel} or {@code --cluster} instead of five independent nodes, and {@code break-safety} to fail the check.
-     * {@code --balance} plays the {@link BalanceStory} instead.
+     * {@code --failing} breaks a route of the leader, on one node. {@code --balance} plays the {@link BalanceStory} instead.
      */
     public static void main(String[] arguments) throws IOException {
         List<String> words = new ArrayList<>(List.of(String.join(" ", arguments).split(" ")));
@@ -49,10 +49,15 @@ public final class FailoverExample {
 
     private record Deployment(String suffix, String title, RedisNodes.Builder nodes, Consumer<Story> story) {
 
+        boolean hasReplicas() {
+            return suffix.equals("-sentinel") || suffix.equals("-cluster");
+        }
+
         static Deployment of(String option) {
             RedisNodes.Builder nodes = RedisNodes.builder();
             return switch (option) {
                 case "" -> new Deployment("", "5 Redis nodes", nodes.nodes(5), Story::onIndependentNodes);
+                case "--failing" -> new Deployment("-failing", "one Redis", nodes.nodes(1), Story::withFailingLeaders);
                 case "--sentinel" ->
                     new Deployment("-sentinel", "Redis Sentinel", nodes.sentinel(), Story::behindSentinel);
                 // With full coverage, all shards refuse writes while one of them has no master.
@@ -64,7 +69,7 @@ public final class FailoverExample {
                             Story::inCluster);
                 default ->
                     throw new IllegalArgumentException("unexpected '" + option
-                            + "'; usage: [--sentinel | --cluster] [break-safety], or --balance alone");
+                            + "'; usage: [--sentinel | --cluster | --failing] [break-safety], or --balance alone");
             };
         }
     }
@@ -72,8 +77,7 @@ public final class FailoverExample {
     private static boolean run(Deployment deployment, RedisNodes redis, boolean safe, String files) throws IOException {
         Recording recording = new Recording(Path.of(files + "-ledger.txt"));
         Files.deleteIfExists(recording.ledger);
-        List<RedisNode> servers =
-                deployment.suffix.isEmpty() ? redis.all() : redis.replication().servers();
+        List<RedisNode> servers = deployment.hasReplicas() ? redis.replication().servers() : redis.all();
         recording.say("three members start with nodes=" + redis.addresses());
         try (PrintStream log = new PrintStream(files + "-members.log", StandardCharsets.UTF_8);
                 MemberProcesses members = new MemberProcesses(recording, redis.addresses(), safe, log)) {

@@ -12,7 +12,7 @@ final class Member {
 
     private Member() {}
 
-    /** Runs until SIGTERM. The arguments are its name, the Redis nodes, the ledger's file, and false to break the safety. */
+    /** Runs until SIGTERM. The arguments are its name, the Redis nodes, the ledger's file, false to break the safety, and its inbox. */
     public static void main(String[] arguments) throws Exception {
         String name = arguments[0];
         boolean safe = Boolean.parseBoolean(arguments[3]);
@@ -20,6 +20,7 @@ final class Member {
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setMemberId(name);
         cluster.setNodes(arguments[1]);
+        cluster.setResignWhenFailing(ShortLeases.FAILING_LIMIT.toMillis()); // An application allows about 30 s.
         ShortLeases.applyTo(cluster); // An application keeps the defaults.
 
         Probe probe = new Probe(cluster, ShortLeases.STEP_DOWN_MARGIN);
@@ -33,6 +34,7 @@ final class Member {
         Main camel = new Main();
         camel.bind("cluster", cluster);
         camel.configure().addRoutesBuilder(safe ? new OrdersRoute(append) : new UnsafeRoute(append));
+        camel.configure().addRoutesBuilder(new InboxRoute(Path.of(arguments[4])));
         camel.addMainListener(probe);
         camel.run();
     }

@@ -5,6 +5,7 @@ import io.camelredlock.examples.failover.Recording.Event;
 import io.camelredlock.examples.failover.Recording.Kind;
 import io.camelredlock.examples.failover.Recording.Term;
 import io.camelredlock.testkit.JvmProcess;
+import java.io.File;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ final class MemberProcesses implements AutoCloseable {
         long since = System.nanoTime();
         for (String name : names) {
             recording.state(name, Kind.STARTING);
+            recording.check(inboxOf(name).isDirectory() || inboxOf(name).mkdirs(), "could not create " + inboxOf(name));
             processes.put(
                     name,
                     JvmProcess.of(Member.class)
@@ -49,11 +51,17 @@ final class MemberProcesses implements AutoCloseable {
                             .jvmOptions("-Dorg.slf4j.simpleLogger.showDateTime=true")
                             .arguments(name)
                             .arguments(arguments)
+                            .arguments(inboxOf(name).getPath())
                             .onLine(line -> Probe.parse(name, line).ifPresent(recording::add))
                             .onErrorLine(line -> log.println(name + " " + line))
                             .start());
         }
         names.forEach(name -> awaitReport(name, since, Kind.RUNNING));
+    }
+
+    /** Stands for the place where the member has mounted a shared folder. */
+    File inboxOf(String name) {
+        return new File(recording.ledger + ".inboxes", name);
     }
 
     JvmProcess get(String name) {

@@ -25,6 +25,7 @@ final class Recording {
         EMPTY,
         MASTER,
         REPLICA,
+        FAILING,
         ISOLATED,
         GAINED,
         EXTENDED,
@@ -44,6 +45,7 @@ final class Recording {
         KILL,
         FREEZE,
         STOP,
+        FAILURE,
         PROMOTION
     }
 
@@ -147,7 +149,7 @@ final class Recording {
                 .toList();
     }
 
-    /** A member that stops in order releases its lease after its last tick. Any other lease counts until it expires. */
+    /** A member that stops or resigns releases its lease after its last tick. Any other lease counts until it expires. */
     private long end(Event gain) {
         Predicate<Event> ofTerm =
                 event -> event.token() == gain.token() && event.process().equals(gain.process());
@@ -156,7 +158,8 @@ final class Recording {
                 .mapToLong(Event::validUntil)
                 .max()
                 .orElseThrow();
-        return events(Kind.STOPPING)
+        boolean resigns = events(Kind.FAILING).anyMatch(event -> event.process().equals(gain.process()));
+        return events(resigns ? Kind.LOST : Kind.STOPPING)
                 .filter(ofTerm)
                 .map(stop -> Math.max(stop.nanos(), lastTick(gain.token())))
                 .findAny()

@@ -9,6 +9,7 @@ final class ShortLeases {
 
     static final Duration TTL = Duration.ofSeconds(4);
     static final Duration STEP_DOWN_MARGIN = TTL.dividedBy(5);
+    static final Duration FAILING_LIMIT = Duration.ofSeconds(3);
 
     private ShortLeases() {}
 

@@ -10,7 +10,9 @@ import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
@@ -65,6 +67,20 @@ final class Story {
             watch(TTL.plusSeconds(2)); // until the promoted master counts for the lease
             heal(redis.get(shard));
         }
+    }
+
+    /** A leader that lives but cannot poll hands all its routes over. After two such moves, the only sound member leads. */
+    void withFailingLeaders() {
+        Set<String> failing = new HashSet<>();
+        for (int move = 0; move < 2; move++) {
+            String name = leader.member();
+            failing.add(name);
+            long broken = fault("take the inbox from", List.of(name), Kind.FAILING);
+            recording.check(members.inboxOf(name).delete(), "could not delete " + members.inboxOf(name));
+            awaitNextLeader(Trigger.FAILURE, broken, ShortLeases.FAILING_LIMIT.plusSeconds(5));
+            recording.check(!failing.contains(leader.member()), leader.member() + " led again without its inbox");
+        }
+        watch(ShortLeases.FAILING_LIMIT.plusSeconds(2));
     }
 
     private void killLeader() {
