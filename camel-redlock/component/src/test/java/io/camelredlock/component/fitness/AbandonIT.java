@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.TestRoutes;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.apache.camel.cluster.CamelClusterEventListener;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An operator frees a namespace whose work hangs. Camel's shutdown timeout is longer than these tests wait. */
@@ -107,6 +109,36 @@ final class AbandonIT extends WatchedMembers {
 
         awaitEntry("b");
         assertThat(viewOfA().getRole()).isEqualTo("disabled");
+    }
+
+    /** Spring's container does not stop while its listener runs, and holds camel-master's lock meanwhile. */
+    @Tag("scenario")
+    @ParameterizedTest
+    @CsvSource({"MASTER, 0", "POLICY, 0", "MASTER, 1000", "POLICY, 1000"})
+    void waitsForNoConsumer(Setup setup, long resignWhenStuck) throws Exception {
+        use(setup);
+        JmsBroker broker = new JmsBroker();
+        broker.start();
+        try {
+            a.context.getShutdownStrategy().setTimeout(1);
+            a.context.addComponent("jms", broker.component());
+            a.route(TestRoutes.of(r -> from(r, "work", "jms:orders", stuckAfter(resignWhenStuck))
+                            .process(exchange -> hang("a"))))
+                    .start();
+            a.context.createProducerTemplate().sendBody("jms:orders", "7");
+            awaitEntry("a hangs");
+            startPolling(b);
+
+            if (resignWhenStuck == 0) {
+                admin.abandon("orders");
+            }
+
+            awaitEntry("b");
+            assertThat(viewOfA().isLastResort()).isTrue();
+        } finally {
+            stopMembers();
+            broker.stop();
+        }
     }
 
     private void startHanging() throws Exception {

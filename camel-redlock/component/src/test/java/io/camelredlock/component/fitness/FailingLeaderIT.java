@@ -11,7 +11,6 @@ import io.camelredlock.component.fixture.BrokenComponent;
 import io.camelredlock.component.fixture.FlakyDatabase;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
-import io.camelredlock.core.CapturedLog;
 import java.util.List;
 import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheckRegistry;
@@ -65,14 +64,10 @@ final class FailingLeaderIT extends WatchedMembers {
     @EnumSource(names = {"MASTER", "POLICY"})
     void theRouteMovesToASoundMember(Setup setup) throws Exception {
         use(setup);
-        try (CapturedLog log = new CapturedLog()) {
-            startBothAndFail();
+        startBothAndFail();
 
-            awaitEntry("b");
+        awaitEntry("b");
 
-            assertThat(log.lines())
-                    .anyMatch(line -> line.contains("hands 'orders' over because route work has been failing"));
-        }
         await().atMost(PATIENCE).until(() -> !losses.isEmpty());
         assertThat(losses.get(0))
                 .contains("route work", "Connection refused", "resignWhenFailing")

@@ -10,10 +10,9 @@ import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.FlakyDatabase;
 import io.camelredlock.component.fixture.TestRoutes;
-import io.camelredlock.core.CapturedLog;
+import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,8 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** With resignWhenStuck, a leader gives up a route that is busy and finishes nothing. */
 @Tag("slow")
 final class StuckLeaderIT extends WatchedMembers {
-
-    private static final String ONCE = "?delay=0&repeatCount=1";
 
     @BeforeEach
     void shortenTheShutdown() {
@@ -71,28 +68,6 @@ final class StuckLeaderIT extends WatchedMembers {
     }
 
     @Tag("scenario")
-    @ParameterizedTest
-    @EnumSource(names = {"MASTER", "POLICY"})
-    void keepsTheLeaseWhileARouteWithoutTheOptionWorks(Setup setup) throws Exception {
-        use(setup);
-        CompletableFuture<Boolean> reportIsDone = new CompletableFuture<>();
-        a.route(TestRoutes.of(r -> from(r, "report", "timer:report" + ONCE).process(exchange -> reportIsDone.join())));
-        try (CapturedLog log = new CapturedLog()) {
-            startHanging(1_000);
-            startPolling(b);
-
-            await().atMost(PATIENCE)
-                    .until(() -> log.lines().stream()
-                            .anyMatch(line -> line.matches(".*resignWhenStuck does not cover .* of route report.*")));
-            assertKeepsLease(4);
-        } finally {
-            reportIsDone.complete(true);
-        }
-
-        awaitEntry("b");
-    }
-
-    @Tag("scenario")
     @Test
     void aRouteThatGetsStuckDuringADrainIsGivenUpToo() throws Exception {
         startHanging(3_000);
@@ -134,14 +109,16 @@ final class StuckLeaderIT extends WatchedMembers {
         try (FaultProxy link =
                 FaultProxy.to(nodes.all().get(0).host(), nodes.all().get(0).port())) {
             link.refuse();
+            // The locks have an engine of their own, so that the leadership outlasts their outage.
             RedlockComponent locks = new RedlockComponent();
             locks.getConfiguration().setNodes(link.address());
             a.context.addComponent("redlock", locks);
+            locks.start();
+            CamelEngine ofLocks = Internals.engineOf(locks);
             a.route(TestRoutes.of(r -> from(r, "work", FlakyDatabase.POLL + "&repeatCount=1", stuckAfter(2_000))
                             .to("redlock:order")))
                     .start();
-            await().atMost(PATIENCE)
-                    .until(() -> Internals.engineOf(locks).counters().heldBack().get() > 0);
+            await().atMost(PATIENCE).until(() -> ofLocks.counters().heldBack().get() > 0);
 
             assertKeepsLease(5);
 
@@ -154,12 +131,5 @@ final class StuckLeaderIT extends WatchedMembers {
         if (isThePlace && !journal.has("a hangs")) {
             hang("a");
         }
-    }
-
-    private void startHanging(long limit) throws Exception {
-        a.route(TestRoutes.of(r ->
-                        from(r, "work", "timer:work" + ONCE, stuckAfter(limit)).process(exchange -> hang("a"))))
-                .start();
-        awaitEntry("a hangs");
     }
 }

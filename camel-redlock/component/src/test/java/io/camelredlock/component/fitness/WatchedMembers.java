@@ -40,6 +40,8 @@ abstract class WatchedMembers extends TwoMembers {
         BALANCED
     }
 
+    static final String ONCE = "?delay=0&repeatCount=1";
+
     final MeterRegistry meters = new SimpleMeterRegistry();
     final List<String> losses = new CopyOnWriteArrayList<>();
     FlakyDatabase databaseOfA;
@@ -90,6 +92,13 @@ abstract class WatchedMembers extends TwoMembers {
         member.route(TestRoutes.of(
                         r -> from(r, "work", FlakyDatabase.POLL).process(journal.step(member.context.getName()))))
                 .start();
+    }
+
+    void startHanging(long limit) throws Exception {
+        a.route(TestRoutes.of(r ->
+                        from(r, "work", "timer:work" + ONCE, stuckAfter(limit)).process(exchange -> hang("a"))))
+                .start();
+        awaitEntry("a hangs");
     }
 
     /** Blocks like a read from a silent socket, which no interrupt ends. */

@@ -93,6 +93,8 @@ public final class PrivateFields {
             case "namespace" ->
                 "every namespace waits for the routes of all ClusteredRoutePolicies before it is released";
             case "transactionActive" -> "a lock that is kept until a commit also waits for the afterCommit callbacks";
+            case "futures", "loggedInWarning" ->
+                "health and resignWhenFailing may overlook a polling consumer that fails";
             default -> "health and resignWhenIdle may misjudge which routes are idle";
         };
     }

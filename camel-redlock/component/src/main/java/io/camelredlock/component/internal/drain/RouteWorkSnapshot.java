@@ -2,6 +2,8 @@
 package io.camelredlock.component.internal.drain;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.Route;
@@ -27,11 +29,20 @@ public record RouteWorkSnapshot(Activity activity, List<String> waitsFor) {
 
     private static final int MOST_NAMED = 5;
 
-    /** Watches some of the routes of a namespace that the member gives up. Each reading may block. */
+    /**
+     * Watches some routes of a namespace while an exchange hangs in another. A probe that has seen work in a stopped route takes
+     * every exchange of the context for that work, so it is kept only for a route that Camel has removed. A reading may block.
+     */
     public static Supplier<RouteWorkSnapshot> watch(List<Route> routes) {
-        List<RouteWorkProbe> probes =
-                routes.stream().map(RouteWorkProbe::losing).toList();
-        return () -> of(probes);
+        Map<Route, RouteWorkProbe> probes = new ConcurrentHashMap<>();
+        routes.forEach(route -> probes.put(route, RouteWorkProbe.losing(route)));
+        return () -> {
+            probes.replaceAll(
+                    (route, last) -> route.equals(route.getCamelContext().getRoute(route.getRouteId()))
+                            ? RouteWorkProbe.losing(route)
+                            : last);
+            return of(List.copyOf(probes.values()));
+        };
     }
 
     static RouteWorkSnapshot of(List<RouteWorkProbe> routes) {

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.fitness;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.fixture.FlakyDatabase;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.CapturedLog;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The log says why a leader that cannot work gives its namespace up, or keeps it. */
+@Tag("slow")
+@Tag("scenario")
+@Isolated("reads the log")
+final class ResignationLogIT extends WatchedMembers {
+
+    @Test
+    void warnsOnlyWhenAFailingRouteMoves() throws Exception {
+        a.service.setResignWhenFailing(2_000);
+        try (CapturedLog log = new CapturedLog()) {
+            startPolling(a);
+            awaitEntry("a");
+            startPolling(b);
+            assertKeepsLease(3);
+            databaseOfA.refuse();
+
+            awaitEntry("b");
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.matches(".*WARN.*(LeaderFitness|PrivateFields).*"))
+                    .singleElement()
+                    .asString()
+                    .contains("hands 'orders' over because route work has been failing")
+                    .doesNotContain(FlakyDatabase.SECRET);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MASTER", "POLICY"})
+    void keepsTheLeaseWhileARouteWithoutTheOptionWorks(Setup setup) throws Exception {
+        use(setup);
+        a.context.getShutdownStrategy().setTimeout(1);
+        CompletableFuture<Boolean> reportIsDone = new CompletableFuture<>();
+        a.route(TestRoutes.of(r -> from(r, "report", "timer:report" + ONCE).process(exchange -> reportIsDone.join())));
+        try (CapturedLog log = new CapturedLog()) {
+            startHanging(1_000);
+            startPolling(b);
+
+            await().atMost(PATIENCE)
+                    .until(() -> log.lines().stream()
+                            .anyMatch(line -> line.matches(".*resignWhenStuck does not cover .* of route report.*")));
+            assertKeepsLease(4);
+        } finally {
+            reportIsDone.complete(true);
+        }
+
+        awaitEntry("b");
+    }
+}
