@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.Answer;
 import io.camelredlock.core.Call;
 import io.camelredlock.core.ClockSample;
+import io.camelredlock.core.Command;
 import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Verb;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
@@ -28,7 +30,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -82,24 +86,46 @@ class PipelineIT extends SingleNodeFixture {
 
     @Test
     void aReleaseThatOvertakesAForgottenScriptInALaterWriteIsRepeatedBehindIt() {
-        JedisOptions options = Engines.options().nodes(redis.address()).build();
-        NodeSettings settings =
-                new NodeSettings(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER);
         redis.command("SCRIPT", "FLUSH");
         redis.command("SCRIPT", "LOAD", Scripts.of(Verb.RELEASE).source());
         List<Outcome> outcomes = new ArrayList<>();
-        try (NodeConnection connection = new NodeConnection(NodeAddress.parse("nodes", redis.address()), options)) {
-            connection.open();
-            Pipeline pipeline = new Pipeline(
-                    connection, new ScriptCalls(settings), new DataLossCheck(settings), new EngineNotifier("node"));
+        withPipeline(pipeline -> {
             pipeline.write(List.of(new Call(acquire("job", MINE), answer -> outcomes.add(answer.outcome()))));
 
             pipeline.run(List.of(new Call(release("job", MINE), answer -> outcomes.add(answer.outcome()))));
-        }
+        });
 
         assertThat(redis.calls("eval")).as("repeated calls").isGreaterThanOrEqualTo(2);
         assertThat(outcomes).containsExactlyInAnyOrder(Outcome.GRANTED, Outcome.OK);
         assertThat(redis.get("redlock:job")).isEmpty();
+    }
+
+    /** A standby renews its entries in its group and among the standbys at the same time. */
+    @Test
+    void oneWriteRegistersAMemberInTwoGroups() {
+        List<Answer> answers = new ArrayList<>();
+        List<Call> calls = Stream.of("group:a", "group:b")
+                .map(group -> List.of(new Resource(Resource.Space.MEMBERS, group)))
+                .map(group ->
+                        new Call(new Command(Verb.STAND, group, List.of(), 60_000, List.of(), "me"), answers::add))
+                .toList();
+
+        withPipeline(pipeline -> pipeline.run(calls));
+
+        assertThat(answers).extracting(Answer::outcome).containsExactly(Outcome.OK, Outcome.OK);
+        assertThat(redis.command("EXISTS", "redlock-node:group:a", "redlock-node:group:b"))
+                .hasToString("2");
+    }
+
+    private void withPipeline(Consumer<Pipeline> use) {
+        JedisOptions options = Engines.options().nodes(redis.address()).build();
+        NodeSettings settings =
+                new NodeSettings(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER);
+        try (NodeConnection connection = new NodeConnection(NodeAddress.parse("nodes", redis.address()), options)) {
+            connection.open();
+            use.accept(new Pipeline(
+                    connection, new ScriptCalls(settings), new DataLossCheck(settings), new EngineNotifier("node")));
+        }
     }
 
     /** Ends when the node refuses the call, as it does once it is closed. */
