@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.outage;
 
+import io.camelredlock.component.fixture.KafkaBroker;
+
 /** A consumer with its options and error handlers. */
 enum Inlet {
     FILE("file", "", ""),

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.Journal;
+import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Lease;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.CapturedLog;

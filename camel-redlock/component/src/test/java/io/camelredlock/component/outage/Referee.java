@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.component.Internals;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.component.internal.leader.NamespaceElection;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;

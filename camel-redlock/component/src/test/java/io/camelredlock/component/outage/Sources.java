@@ -2,6 +2,7 @@
 package io.camelredlock.component.outage;
 
 import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.component.fixture.TestMember;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;

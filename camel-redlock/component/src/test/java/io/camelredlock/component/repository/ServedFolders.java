@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.repository;
 
+import io.camelredlock.component.fixture.FolderServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
