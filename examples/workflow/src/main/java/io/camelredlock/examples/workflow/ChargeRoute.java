@@ -23,7 +23,7 @@ final class ChargeRoute extends RouteBuilder {
                 .process(exchange -> System.out.println("REFUSED " + exchange.getProperty("CamelExceptionCaught")));
 
         from(queue)
-                .to("redlock:orders?lockName=order-${header.order}&operation=adopt")
+                .to("redlock:orders?lockName=order-${header.order}&operation=adoptOrAcquire")
                 .process(new WriteStep("charge", orders, pause))
                 .to("redlock:orders?lockName=order-${header.order}&operation=handover&handoverTtl=20s")
                 .to("jms:ship");

@@ -3,7 +3,10 @@ package io.camelredlock.examples.workflow;
 
 import org.apache.camel.builder.RouteBuilder;
 
-/** The first two steps, on two threads. The lock follows the exchange through {@code seda} and is then handed over. */
+/**
+ * The first two steps, on two threads and under one lock, which is then handed over. The route waits for {@code seda},
+ * because a crash would lose an order that the broker has given up and that only a queue in memory still has.
+ */
 final class ReserveRoute extends RouteBuilder {
 
     private final OrderTable orders;
@@ -14,14 +17,13 @@ final class ReserveRoute extends RouteBuilder {
 
     @Override
     public void configure() {
-        from("jms:orders?concurrentConsumers=4")
+        from("jms:orders?transacted=true&concurrentConsumers=4")
                 .to("redlock:orders?lockName=order-${header.order}&timeout=2m")
                 .process(new WriteStep("reserve", orders, () -> {}))
-                .to("seda:reserved");
-
-        from("seda:reserved")
-                .process(new WriteStep("pack", orders, () -> {}))
+                .to("seda:reserved?waitForTaskToComplete=Always")
                 .to("redlock:orders?lockName=order-${header.order}&operation=handover&handoverTtl=20s")
                 .to("jms:charge");
+
+        from("seda:reserved").process(new WriteStep("pack", orders, () -> {}));
     }
 }

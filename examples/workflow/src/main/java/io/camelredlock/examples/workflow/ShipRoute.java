@@ -14,8 +14,8 @@ final class ShipRoute extends RouteBuilder {
 
     @Override
     public void configure() {
-        from("jms:ship")
-                .to("redlock:orders?lockName=order-${header.order}&operation=adopt")
+        from("jms:ship?transacted=true")
+                .to("redlock:orders?lockName=order-${header.order}&operation=adoptOrAcquire")
                 .process(new WriteStep("ship", orders, () -> {}));
     }
 }

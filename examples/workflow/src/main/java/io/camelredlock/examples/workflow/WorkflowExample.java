@@ -26,7 +26,7 @@ public final class WorkflowExample {
 
     private WorkflowExample() {}
 
-    /** Runs the example, with {@code orderly}, which is the default, or {@code stale}. */
+    /** Runs the example, with {@code orderly}, which is the default, {@code retry} or {@code stale}. */
     public static void main(String[] arguments) throws Exception {
         boolean passed;
         try (Servers servers = Servers.start();
@@ -35,10 +35,11 @@ public final class WorkflowExample {
             orders.create();
             passed = switch (String.join(" ", arguments)) {
                 case "", "orderly" -> orderly(servers, workers, orders);
+                case "retry" -> retry(servers, workers, orders);
                 case "stale" -> stale(servers, workers, orders);
                 default ->
                     throw new IllegalArgumentException(
-                            "the only arguments are orderly and stale; given: " + List.of(arguments));
+                            "the only arguments are orderly, retry and stale; given: " + List.of(arguments));
             };
         }
         System.exit(passed ? 0 : 1);
@@ -56,6 +57,17 @@ public final class WorkflowExample {
         }
         workers.awaitLines(2 * ORDERS * Verdict.STEPS.size(), line -> line.startsWith("WROTE")); // in any order
         return report(Verdict.of(orders.history()), 2 * ORDERS, 0);
+    }
+
+    /** Sends one order, whose hand-over string is used up by an attempt that fails. */
+    private static boolean retry(Servers servers, Workers workers, OrderTable orders) throws Exception {
+        for (String part : List.of("reserve", "stumble", "ship")) {
+            workers.start(part);
+        }
+        orders.open("order 1");
+        send("order 1", "first", servers);
+        workers.awaitLines(Verdict.STEPS.size(), line -> line.startsWith("WROTE"));
+        return report(Verdict.of(orders.history()), 1, 0);
     }
 
     /** Sends one order twice and freezes the charging JVM before the first run's write. */

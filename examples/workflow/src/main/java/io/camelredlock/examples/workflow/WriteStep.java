@@ -2,11 +2,13 @@
 package io.camelredlock.examples.workflow;
 
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.core.Lease;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 
-/** Writes one step to the database, with the fencing token of the exchange's lock. */
+/**
+ * Writes one step to the database, with the fencing token of the exchange's lock. Unless that lock was adopted, it first
+ * asks the database whether the step is still due.
+ */
 final class WriteStep implements Processor {
 
     static final String ORDER = "order";
@@ -25,13 +27,19 @@ final class WriteStep implements Processor {
 
     @Override
     public void process(Exchange exchange) throws Exception {
-        Lease lease = exchange.getProperty(RedlockConstants.LEASE, Lease.class);
         Entry entry = new Entry(
                 exchange.getMessage().getHeader(ORDER, String.class),
                 exchange.getMessage().getHeader(RUN, String.class),
                 step,
-                lease.fencingToken(),
+                exchange.getMessage().getHeader(RedlockConstants.FENCING_TOKEN, Long.class),
                 ProcessHandle.current().pid() + " " + Thread.currentThread().getName());
+        boolean isAdopted = exchange.getMessage().getHeader(RedlockConstants.ADOPTED, false, Boolean.class);
+        Progress progress = isAdopted ? Progress.DUE : Progress.of(entry, orders.history());
+        if (progress != Progress.DUE) {
+            System.out.println("SKIPPED " + entry + ": " + progress);
+            exchange.setRouteStop(progress == Progress.OBSOLETE);
+            return;
+        }
         pause.run();
         orders.write(entry);
         System.out.println("WROTE " + entry);

@@ -43,6 +43,13 @@ class WorkflowIT {
     }
 
     @Test
+    void anOrderOutlivesAFailedAttempt() {
+        assertThat(run("retry"))
+                .anyMatch(line -> line.startsWith("FAILED"))
+                .anyMatch(line -> line.startsWith("RESULT {\"completed\":1,"));
+    }
+
+    @Test
     void theDatabaseRefusesAStepThatLostItsLock() {
         assertThat(run("stale"))
                 .anyMatch(line -> line.startsWith("REFUSED") && line.contains("charge"))
