@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
 import java.net.URI;
 import java.time.Duration;
@@ -115,6 +116,33 @@ class SqsHoldBackIT {
     @Test
     void theCopyOfADeletedOrderWaitsOn() throws Exception {
         runEachOnce("tapped", "", List.of(a), route -> route.wireTap("direct:work"));
+    }
+
+    /** On another thread, the order would leave its consumer free to receive copies of it. */
+    @Test
+    void anOrderWhoseAdoptionMeetsTheOutageBlocksItsConsumerToo() throws Exception {
+        String queue = sqs.createQueue(request -> request.queueName("handed")).queueUrl();
+        a.context.getRegistry().bind("sqs", sqs);
+        a.addService()
+                .route(TestRoutes.of(r -> r.from("aws2-sqs:handed?amazonSQSClient=#sqs")
+                        .process(order -> received.write(Thread.currentThread().getName()))
+                        .doTry()
+                        .to("redlock:order?operation=adoptOrAcquire&handoverHeader=")
+                        .process(order -> done.write(Thread.currentThread().getName()))
+                        .doCatch(Exception.class)
+                        .process(done.step("lost"))))
+                .start();
+        Redlock engine = a.service.redlock();
+        String text = engine.acquire(engine.request("order")).orElseThrow().handover(Duration.ofSeconds(5));
+        nodes.get(0).freeze();
+        await().atMost(PATIENCE).until(() -> !engine.hasQuorum());
+
+        sqs.sendMessage(request -> request.queueUrl(queue).messageBody(text));
+        await().atMost(PATIENCE).until(() -> engine.waiters() == 1);
+        nodes.get(0).thaw();
+
+        await().atMost(PATIENCE).until(() -> !done.entries().isEmpty());
+        assertThat(done.entries()).isEqualTo(received.entries());
     }
 
     private void runEachOnce(String name, String options, List<TestMember> members, Consumer<RouteDefinition> steps)

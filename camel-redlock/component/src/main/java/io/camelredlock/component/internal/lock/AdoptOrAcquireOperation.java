@@ -66,7 +66,7 @@ final class AdoptOrAcquireOperation {
                 || CurrentTransaction.isOpen(exchange)
                 || (call.timeout() == null
                         && !StepErrorGuard.hasMetLock(exchange)
-                        && locks.holdBack().keepsThread(exchange));
+                        && locks.holdBack().wouldKeepThread(exchange));
     }
 
     private StepResult.Pending blocking(Adoption adoption) {

@@ -33,10 +33,8 @@ public final class HoldBack {
      * must not be held back; nothing is sent then.
      */
     public Optional<CompletableFuture<Optional<Lease>>> acquire(Exchange exchange, RepeatableAcquisition acquisition) {
-        SourceRoute source = exchange.getPattern() == ExchangePattern.InOnly
-                ? SourceRoutes.of(exchange.getContext()).find(exchange)
-                : null;
-        if (source == null || !isWanted()) {
+        SourceRoute source = sourceThatMayWait(exchange);
+        if (source == null) {
             return Optional.empty();
         }
         CamelEngine current = engine.get();
@@ -46,6 +44,13 @@ public final class HoldBack {
         Runnable excuse = RouteProgress.excuseOf(exchange);
         LongConsumer heldFor = trace.origin().countWait().andThen(nanos -> excuse.run());
         return Optional.of(roomOf(current).enter(acquisition, limit, heldFor, new RouteStopCheck(source)::check));
+    }
+
+    private @Nullable SourceRoute sourceThatMayWait(Exchange exchange) {
+        SourceRoute source = exchange.getPattern() == ExchangePattern.InOnly
+                ? SourceRoutes.of(exchange.getContext()).find(exchange)
+                : null;
+        return source != null && isWanted() ? source : null;
     }
 
     /**
@@ -77,6 +82,14 @@ public final class HoldBack {
         SourceRoute source =
                 delayed == 0 ? null : SourceRoutes.of(exchange.getContext()).find(exchange);
         return source != null && (delayed >= WaitingRoom.CROWD || source.outlook.keepsThread());
+    }
+
+    /** Like {@link #keepsThread}, for an exchange that does not wait yet and may be the first to meet the outage. */
+    public boolean wouldKeepThread(Exchange exchange) {
+        SourceRoute source = sourceThatMayWait(exchange);
+        return source != null
+                && (keepsThread(exchange)
+                        || (source.outlook.keepsThread() && Outage.of(redlock()).isPresent()));
     }
 
     Redlock redlock() {
