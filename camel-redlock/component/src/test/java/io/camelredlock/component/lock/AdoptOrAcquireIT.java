@@ -217,6 +217,19 @@ final class AdoptOrAcquireIT extends HandoverMember {
     }
 
     @Test
+    void aPlainAdoptSaysThatRedisMayHaveLostTheLease() throws Exception {
+        start(1);
+        String text = handedOver("a");
+        nodes.get(0).flush();
+
+        assertThat(member.send("redlock:a?operation=adopt&scope=manual", Map.of(HEADER, text))
+                        .getException())
+                .hasMessageContainingAll("EXPIRED", "Redis has lost it in a fail-over")
+                .cause()
+                .hasMessageContaining("Redis has lost it in a fail-over");
+    }
+
+    @Test
     void aSecondCallInATransactionReentersTheLock() throws Exception {
         start(1);
         String text = handedOver("a");

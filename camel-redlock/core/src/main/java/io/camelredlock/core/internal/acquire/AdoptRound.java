@@ -160,7 +160,10 @@ final class AdoptRound implements Round.Handler {
         }
         return hadRival || isRefusedAs(Answer.OTHER)
                 ? LossReasons.of(Loss.Reason.TAKEN_OVER, "somebody has adopted it already, or acquired it since")
-                : LossReasons.of(Loss.Reason.EXPIRED, "it was not adopted within the time it was handed over for");
+                : LossReasons.of(
+                        Loss.Reason.EXPIRED,
+                        "it was not adopted within the time it was handed over for,"
+                                + " or Redis has lost it in a fail-over or restart");
     }
 
     private boolean isGone() {
