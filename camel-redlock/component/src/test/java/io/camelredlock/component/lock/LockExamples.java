@@ -69,6 +69,16 @@ enum LockExamples {
             from("direct:finish").to("bean:work").to("redlock:cases?lockName=case-${header.case}&operation=release");
         }
     }),
+    queue(new RouteBuilder() {
+        @Override
+        public void configure() {
+            from("direct:sell")
+                    .to("redlock:orders?lockName=order-${header.orderId}")
+                    .to("seda:ship?waitForTaskToComplete=Never");
+
+            from("seda:ship").to("bean:work");
+        }
+    }),
     handover(new RouteBuilder() {
         @Override
         public void configure() {

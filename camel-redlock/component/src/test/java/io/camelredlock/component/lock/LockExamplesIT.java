@@ -55,6 +55,7 @@ final class LockExamplesIT {
             LockExamples.block, "direct:stock",
             LockExamples.permits, "direct:call",
             LockExamples.pass, "direct:begin",
+            LockExamples.queue, "direct:sell",
             LockExamples.handover, "direct:pick",
             LockExamples.headers, "direct:headers");
 
@@ -66,6 +67,7 @@ final class LockExamplesIT {
             LockExamples.tick, List.of("report"),
             LockExamples.permits, List.of("partner"),
             LockExamples.pass, List.of("case-4"),
+            LockExamples.queue, List.of("order-7"),
             LockExamples.handover, List.of("parcel-5"),
             LockExamples.headers, List.of("one", "two"));
 
