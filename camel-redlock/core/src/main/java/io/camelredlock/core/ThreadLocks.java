@@ -52,6 +52,15 @@ public interface ThreadLocks {
             return false;
         }
 
+        /**
+         * Gives up what the host may give up of the requested resources, because the thread is about to ask Redis for them.
+         *
+         * @return an action that gives up other leases, which must run before the thread waits for another holder; empty if there are none
+         */
+        default Optional<Runnable> makeWayFor(LeaseRequest request) {
+            return Optional.empty();
+        }
+
         /** Returns the id of the route for which the thread works, if its queue gives up a message that keeps failing. */
         default Optional<String> queueRoute() {
             return Optional.empty();
@@ -76,6 +85,11 @@ public interface ThreadLocks {
 
     /** Sets the host, unless the engine has one. */
     void attach(Host host);
+
+    /** Calls {@link Host#makeWayFor}, for a recipe that blocks its thread on asynchronous acquisitions. */
+    default Optional<Runnable> makeWayFor(LeaseRequest request) {
+        return Optional.empty();
+    }
 
     /** Returns whether this thread, or the host on its behalf, has a lease on one of the resources. */
     default boolean holds(LeaseRequest request) {

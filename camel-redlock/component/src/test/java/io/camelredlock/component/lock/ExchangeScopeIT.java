@@ -177,7 +177,7 @@ final class ExchangeScopeIT extends OneLockContext {
 
         send();
 
-        assertThat(locks.journal.entries()).contains("NOT_HELD");
+        assertThat(locks.journal.entries()).contains("STILL_HELD");
         await().atMost(PATIENCE).until(() -> locks.journal.has("work begins"));
         assertThat(locks.isHeld("orders")).isTrue();
         workMayEnd.countDown();

@@ -122,9 +122,7 @@ record ShapeCase(Feature feature, Shape shape, boolean inside, Nesting nesting, 
         return (feature == Feature.LOCK || feature == Feature.POLICY)
                 && nesting == Nesting.TRANSACTION
                 && (shape == Shape.QUEUED_DEAD_LETTER
-                        || (inside
-                                ? shape.has(Trait.PARTS) && shape.has(Trait.OWN_UNIT_OF_WORK)
-                                : shape == Shape.SEDA));
+                        || (inside && shape.has(Trait.PARTS) && shape.has(Trait.OWN_UNIT_OF_WORK)));
     }
 
     String entry() {

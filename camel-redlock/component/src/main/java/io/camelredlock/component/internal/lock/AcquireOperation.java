@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.LockNotAcquiredException;
+import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.outage.RepeatableAcquisition;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
@@ -13,6 +14,8 @@ import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.LockPurpose;
 import io.camelredlock.component.internal.work.ReentryTurn;
 import io.camelredlock.component.internal.work.ReentryTurns;
+import io.camelredlock.component.internal.work.RouteLockLender;
+import io.camelredlock.component.internal.work.SenderShares;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import java.time.Duration;
@@ -61,6 +64,12 @@ record AcquireOperation(ComponentLocks locks, LockSettings settings, Executor re
         if (!request.timeout().isZero()) {
             ExchangeLocks.beforeWait(exchange, call.resources(), reentry()::conflicts);
         }
+        RouteLockLender.noteCaller(exchange); // A ProducerTemplate reaches this endpoint without a step.
+        SenderShares.makeWay(
+                exchange,
+                call.resources(),
+                reentry()::conflicts,
+                !request.timeout().isZero());
         return reentry()
                 .reenter(call, exchange)
                 .or(() -> tryBesideKeptLocks(call, request, exchange).map(StepResult.Pending::done))
@@ -82,7 +91,8 @@ record AcquireOperation(ComponentLocks locks, LockSettings settings, Executor re
             if (waits) {
                 KeptLocks.releaseBeforeTurn(exchange, lock);
             }
-            ReentryTurnWait wait = new ReentryTurnWait(locks.engine(), lock.turns(), turn, timeout, next);
+            boolean isPatient = waits && call.operation() != RedlockOperation.tryAcquire;
+            ReentryTurnWait wait = new ReentryTurnWait(locks.engine(), lock.turns(), turn, timeout, isPatient, next);
             return settings.isSynchronous() || CurrentTransaction.isOpen(exchange)
                     ? wait.blocking()
                     : wait.inBackground();
@@ -116,7 +126,7 @@ record AcquireOperation(ComponentLocks locks, LockSettings settings, Executor re
     private StepResult.Pending await(LockStepParameters call, LeaseRequest request, Exchange exchange) {
         AtomicReference<String> holder = new AtomicReference<>();
         Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine =
-                sent -> ask(sent, resultThreads, holder::set);
+                besideShares(request, exchange, sent -> ask(sent, resultThreads, holder::set));
         Optional<CompletableFuture<Optional<Lease>>> patient = call.timeout() == null
                         && !request.timeout().isZero()
                 ? locks.holdBack()
@@ -129,6 +139,15 @@ record AcquireOperation(ComponentLocks locks, LockSettings settings, Executor re
         CompletionStage<StepResult> result = acquiring.handle((lease, failure) ->
                 acquired(call, failure == null ? lease : Optional.empty(), failure, Optional.ofNullable(holder.get())));
         return new StepResult.Pending(result, () -> giveUp(acquiring), keepsThread);
+    }
+
+    /** Lets a sender keep its shares in other locks unless it has to wait for this one. */
+    private static Function<LeaseRequest, CompletableFuture<Optional<Lease>>> besideShares(
+            LeaseRequest request,
+            Exchange exchange,
+            Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine) {
+        Optional<Runnable> giveUp = request.timeout().isZero() ? Optional.empty() : SenderShares.beforeWait(exchange);
+        return giveUp.isEmpty() ? engine : sent -> new AttemptBeforeWait(engine).acquire(sent, giveUp.get());
     }
 
     /** Blocks for one attempt while a transaction keeps other locks, and releases those if the exchange has to wait. */

@@ -5,6 +5,8 @@ import io.camelredlock.component.LockNotHeldException;
 import io.camelredlock.component.internal.work.ExchangeLock;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.LockReleaseRule;
+import io.camelredlock.component.internal.work.SenderShare;
+import io.camelredlock.component.internal.work.SenderShares;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Release;
 import java.time.Duration;
@@ -61,6 +63,12 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
 
     private StepResult.Pending release(LockStepParameters call, Exchange exchange) throws LockNotHeldException {
         Optional<ExchangeLock> found = locks.find(call.resources(), exchange);
+        Optional<SenderShare> share = found.isPresent()
+                ? Optional.empty()
+                : SenderShares.find(exchange, call.resources(), locks::sharesEngineWith);
+        if (share.isPresent()) {
+            return release(call, share.get().lock(), LockReleaseRule.atStep(share.get(), exchange));
+        }
         if (found.isEmpty() && !settings.isFailIfNotAcquired()) {
             return StepResult.Pending.done(free -> ResultHeaders.released(free, call.resources(), "NOT_HELD"));
         }
@@ -69,7 +77,10 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Execut
             LockRules.refuseRelease(lock);
             LockRules.refusePart(call.resources(), lock);
         }
-        LockReleaseRule.Step step = LockReleaseRule.atStep(lock, exchange);
+        return release(call, lock, LockReleaseRule.atStep(lock, exchange));
+    }
+
+    private StepResult.Pending release(LockStepParameters call, ExchangeLock lock, LockReleaseRule.Step step) {
         if (step != LockReleaseRule.Step.DUE) {
             return StepResult.Pending.done(kept -> ResultHeaders.released(kept, call.resources(), step.name()));
         }

@@ -7,13 +7,14 @@ import io.camelredlock.component.internal.work.ReentryTurns;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
  * The wait of a step for its turn under a lock of this process.
  *
+ * @param isPatient whether turns that advance renew the timeout
  * @param next continues the step after the answer or the timeout, and gets what is left of the timeout
  */
 record ReentryTurnWait(
@@ -21,37 +22,50 @@ record ReentryTurnWait(
         ReentryTurns turns,
         ReentryTurn turn,
         Duration timeout,
+        boolean isPatient,
         Function<Duration, StepResult.Pending> next) {
 
     /** Waits on this thread, for a step that must stay on it, as in a transaction. */
     StepResult.Pending blocking() throws InterruptedException {
-        long began = engine.redlock().ticker().nanos();
-        turns.await(turn, timeout);
-        return next.apply(leftSince(began));
+        turns.await(turn, timeout, isPatient);
+        return next.apply(left());
     }
 
     /** Frees the thread, and continues on a route thread. */
     StepResult.Pending inBackground() {
-        long began = engine.redlock().ticker().nanos();
         CompletableFuture<?> over = new CompletableFuture<>();
-        Future<?> timer =
-                engine.timers().schedule(() -> over.complete(null), timeout.toMillis(), TimeUnit.MILLISECONDS);
-        Future<?> looks = engine.timers()
-                .scheduleWithFixedDelay(
-                        turns::closeIfEnded, ReentryTurns.LOOK_MILLIS, ReentryTurns.LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        lookAfter(timeout.toMillis(), over);
         turn.answer().thenRun(() -> over.complete(null));
-        over.minimalCompletionStage().thenRun(() -> {
-            timer.cancel(false);
-            looks.cancel(false);
-        });
         CompletionStage<StepResult> result =
-                over.thenComposeAsync(any -> next.apply(leftSince(began)).stage(), engine::runOnRouteThread);
+                over.thenComposeAsync(any -> next.apply(left()).stage(), engine::runOnRouteThread);
         return new StepResult.Pending(result);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // A look after the end of the wait does nothing.
+    private void lookAfter(long leftMillis, CompletableFuture<?> over) {
+        engine.timers()
+                .schedule(() -> look(over), Math.min(leftMillis, ReentryTurns.LOOK_MILLIS), TimeUnit.MILLISECONDS);
+    }
+
+    private void look(CompletableFuture<?> over) {
+        if (over.isDone()) {
+            return;
+        }
+        turns.closeIfEnded();
+        long left = turns.renewTimeout(turn, timeout, isPatient);
+        try {
+            if (left > 0) {
+                lookAfter(left, over);
+            } else {
+                over.complete(null);
+            }
+        } catch (RejectedExecutionException stopped) {
+            over.complete(null);
+        }
+    }
+
     /** Returns the rest of the timeout, but at least a millisecond, because zero means a step that never waits. */
-    private Duration leftSince(long began) {
-        long spent = TimeUnit.NANOSECONDS.toMillis(engine.redlock().ticker().nanos() - began);
-        return Duration.ofMillis(Math.max(1, timeout.toMillis() - spent));
+    private Duration left() {
+        return Duration.ofMillis(Math.max(1, turns.renewTimeout(turn, timeout, isPatient)));
     }
 }

@@ -159,7 +159,7 @@ public final class TickStep implements EndpointStep {
                         }
                     });
         }
-        if (KeptLocks.of(exchange) != null && !request.timeout().isZero() && !isDecidedSoon(turn, request.timeout())) {
+        if (KeptLocks.areHeldUpBy(exchange) && !request.timeout().isZero() && !isDecidedSoon(turn, request.timeout())) {
             KeptLocks.releaseBeforeWait(exchange);
         }
         return turn;

@@ -10,6 +10,7 @@ import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.KeptLocks;
 import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.component.internal.work.RouteLockLender;
+import io.camelredlock.component.internal.work.SenderShares;
 import io.camelredlock.component.internal.work.StepInProgress;
 import io.camelredlock.component.internal.work.WorkEnd;
 import java.util.Collections;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * ParallelParts          notes that a part is in a step           notes that it has left the step
  * WorkEnd                                                         settles the work that a send has handed on
  * LossCheck              fails an exchange that has lost a lock   ExchangeLocks takes back what a queue has refused
+ * SenderShares           notes the shares of the calling exchange
  * KeptLocks              notes the locks of the calling thread
  * keepingLocks           saves what LossCheck needs               restores what the step has removed
  * EndedTermCheck         fails the item of a former leader        counts a failure after the term as a refusal
@@ -147,8 +149,12 @@ final class GuardedStep extends StepWrapper {
             after.done(true);
             return true;
         }
-        boolean isNearLocks =
-                KeptLocks.beforeStep(exchange) || !locks.isEmpty() || sharesUnit || StepInProgress.isNotedIn(exchange);
+        RouteLockLender.noteCaller(exchange);
+        boolean isNearLocks = KeptLocks.beforeStep(exchange)
+                || !locks.isEmpty()
+                || sharesUnit
+                || StepInProgress.isNotedIn(exchange)
+                || SenderShares.concern(exchange);
         if (!locks.isEmpty()) {
             after = keepingLocks(exchange, locks, isOrdinary, after);
         }

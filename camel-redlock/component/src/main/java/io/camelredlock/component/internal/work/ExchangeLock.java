@@ -70,6 +70,7 @@ public final class ExchangeLock {
     private final Runnable onReleased;
     private final ReentryCount entries = new ReentryCount();
     private final LockOwnership claims = new LockOwnership();
+    private final ShareCount shares = new ShareCount();
     private final ReentryTurns turns;
 
     /** Completes when the exchange has ended the lock and minHold is over. */
@@ -105,7 +106,7 @@ public final class ExchangeLock {
         this.ticker = ticker;
         this.acquiredNanos = ticker.nanosNotAhead();
         this.lease = lease;
-        this.turns = new ReentryTurns(lease);
+        this.turns = new ReentryTurns(lease, ticker::nanosNotAhead);
         this.purpose = purpose;
         this.rules = rules;
         this.engine = engine;
@@ -192,6 +193,41 @@ public final class ExchangeLock {
 
     LockOwnership claims() {
         return claims;
+    }
+
+    ShareCount shares() {
+        return shares;
+    }
+
+    /** Lets the lock last only for the exchanges that have handed it on, and at most until maxHold. */
+    void leaveToSenders() {
+        shares.outlastOwners();
+        turns.close();
+        lease.addListener((lost, loss) -> {
+            if (haveSharesRunOut()) {
+                shares.explainEnd();
+                RouteShapeWarnings.shareEndsAtMaxHold(site.route(), names());
+                release();
+            }
+        });
+    }
+
+    /** That is no loss, because a sender may go on for long with steps that need no lock. */
+    private boolean haveSharesRunOut() {
+        return shares.hasOutlastedOwners()
+                && lease.loss()
+                        .filter(loss -> loss.reason() == Loss.Reason.HELD_TOO_LONG)
+                        .isPresent();
+    }
+
+    boolean lastsUntilCommit() {
+        return purpose.kind() == LockPurpose.Kind.LOCK && rules.untilCommit();
+    }
+
+    /** Whether a release now would surprise the transaction in which the lock was acquired. */
+    boolean endsBeforeCommit() {
+        WatchedTransaction first = site.transaction();
+        return lastsUntilCommit() && !isLent() && first != null && !first.hasEnded() && !shares.isEndExplained();
     }
 
     public ReentryTurns turns() {
@@ -295,7 +331,7 @@ public final class ExchangeLock {
     Optional<ThreadLocks.Loan> lendToCall(Exchange caller, Duration timeout) {
         ReentryTurn turn = turns.askForCall(caller);
         try {
-            turns.await(turn, waitForTurn(timeout));
+            turns.await(turn, waitForTurn(timeout), !timeout.isZero());
         } catch (InterruptedException leftToTheCaller) {
             Thread.currentThread().interrupt();
         }
@@ -471,7 +507,7 @@ public final class ExchangeLock {
     }
 
     public boolean isLost() {
-        return !ended && hasLostLease();
+        return !ended && hasLostLease() && !haveSharesRunOut();
     }
 
     public boolean hasLostLease() {

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * separately, so parallel parts of one unit of work exclude each other.
  *
  * <p>A second completion never moves. It owns the locks of policies, and tells {@link ReentryTurns} when the first holder has finished.
- * To own a lock is not yet to be allowed in: {@link ReentryTurns} decides that.
+ * To own a lock is not yet to be allowed in: {@link ReentryTurns} decides that. An exchange from which the locks have moved
+ * keeps a share in them, as {@link LockSender} explains.
  */
 public final class ExchangeLocks extends OrderedCompletion
         implements SynchronizationRouteAware, LockOwnership.Claimant {
@@ -63,6 +64,11 @@ public final class ExchangeLocks extends OrderedCompletion
     /** The end of the exchange to which the locks have moved last. */
     private volatile @Nullable ExchangeEndReporter latest;
 
+    private final LockSender acquirer;
+
+    /** The exchange that has this completion now. */
+    private volatile LockSender carrier;
+
     private ExchangeLocks(Exchange exchange) {
         super(LOCKS_END);
         this.exchangeId = exchange.getExchangeId();
@@ -70,6 +76,8 @@ public final class ExchangeLocks extends OrderedCompletion
         ExchangeLineage lineage = ExchangeLineage.of(exchange);
         this.endsWithRoute = lineage.isCodesCopy() && lineage.origins().get(0).hasStopped();
         this.first = new ExchangeEndReporter(LOCKS_END, lineage, endsWithRoute, this::endFirst);
+        this.acquirer = new LockSender(lineage, null);
+        this.carrier = acquirer;
     }
 
     /** Returns the locks of the exchange, and of the exchanges that it was copied from. */
@@ -167,6 +175,7 @@ public final class ExchangeLocks extends OrderedCompletion
         ParallelParts.beforeLease(exchange);
         ExchangeLocks own = new ExchangeLocks(exchange);
         List<ExchangeLocks> levels = open(exchange);
+        levels.removeIf(level -> level.latest != null && !level.isOpen()); // A loop that sends would collect them.
         levels.add(0, own);
         SEEN.set(exchange, levels);
         exchange.getExchangeExtension().addOnCompletion(own.first); // Camel runs the later one first.
@@ -226,14 +235,20 @@ public final class ExchangeLocks extends OrderedCompletion
 
     /** Returns lost locks that the exchange sees. Empty only if none of them can fail it. */
     public static List<ExchangeLock> lost(Exchange exchange) {
-        return seen(exchange, LockSet::lost);
+        List<ExchangeLock> lost = seen(exchange, LockSet::lost);
+        return lost.isEmpty()
+                ? lost
+                : lost.stream()
+                        .filter(lock -> !lock.shares().isReleasedBy(exchange.getExchangeId()))
+                        .toList();
     }
 
     /** Whether the exchange is a copy without locks, whose original has released one. */
     public static boolean outlivesOriginal(Exchange copy) {
         List<ExchangeLock> recent = seen(copy, LockSet::recent);
-        return recent.stream().anyMatch(ExchangeLock::isEnded)
+        return recent.stream().anyMatch(lock -> lock.isEnded() && !lock.shares().isLeftBehind())
                 && recent.stream().noneMatch(ExchangeLock::isManual)
+                && !SenderShares.concern(copy)
                 && seenBy(copy).stream().noneMatch(level -> !level.held.recent().isEmpty() && level.isOwnedBy(copy));
     }
 
@@ -291,6 +306,7 @@ public final class ExchangeLocks extends OrderedCompletion
                 .filter(level -> level.exchangeId.equals(original))
                 .flatMap(level -> level.held.touching(names).stream()
                         .filter(lock -> lock.claims().isInBlock() || !level.equals(PASSED_ON.get(copy))))
+                .filter(lock -> !lock.shares().hasOutlastedOwners())
                 .toList();
     }
 
@@ -308,6 +324,7 @@ public final class ExchangeLocks extends OrderedCompletion
     /** Call this before the exchange polls a queue, because the reply may come from work to which it has handed a lock. */
     public static void beforeReply(Exchange exchange) {
         seenBy(exchange).stream().filter(level -> level.latest != null).forEach(level -> level.makeWay(exchange));
+        SenderShares.heldUpBy(exchange).forEach(SenderShare::end);
     }
 
     private void makeWay(Exchange sender) {
@@ -345,11 +362,20 @@ public final class ExchangeLocks extends OrderedCompletion
     public static List<ExchangeLocks> beforeStep(Exchange exchange) {
         List<ExchangeLocks> seen = seenBy(exchange);
         if (seen.size() == 1 && seen.get(0).isOwnedBy(exchange)) {
+            seen.get(0).noteArrival(exchange);
             return seen; // This runs before every step, so the usual case allocates nothing.
         }
         List<ExchangeLocks> owned = new ArrayList<>(seen);
         owned.removeIf(level -> !level.isOwnedBy(exchange));
+        owned.forEach(level -> level.noteArrival(exchange));
         return owned;
+    }
+
+    private void noteArrival(Exchange exchange) {
+        LockSender present = carrier;
+        if (!present.hasArrived() && isOwnedBy(exchange)) { // A parallel part may just have sent the locks on.
+            present.arriveIn(exchange);
+        }
     }
 
     /**
@@ -364,18 +390,28 @@ public final class ExchangeLocks extends OrderedCompletion
         if (failure == null) {
             PASSED_ON.set(exchange, this);
             String sender = exchange.getExchangeId();
-            StepInProgress.afterSharedPart(
-                    exchange,
-                    () -> held.all().stream()
-                            .filter(hasMoved()
-                                    .and(lock -> lock.site().exchangeId().equals(sender)))
-                            .forEach(lock -> lock.turns().dismiss(first)));
+            List<SenderShare> shares = SenderShares.afterSend(exchange);
+            StepInProgress.afterSharedPart(exchange, () -> endPart(sender, shares));
         } else if (!equals(PASSED_ON.get(exchange))
                 && exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != failure) {
             // If the failure was caught, its handler has passed the locks on.
             exchange.getExchangeExtension().addOnCompletion(this);
+            carrier = carrier.refuse();
             Optional.ofNullable(latest).ifPresent(ExchangeEndReporter::finish);
         }
+    }
+
+    private void endPart(String partId, List<SenderShare> shares) {
+        held.all().stream()
+                .filter(hasMoved().and(lock -> lock.site().exchangeId().equals(partId)))
+                .forEach(lock -> lock.turns().dismiss(first));
+        shares.stream().filter(share -> share.senderId().equals(partId)).forEach(SenderShare::endRound);
+    }
+
+    /** A parallel part need not keep its shares until all parts have ended. */
+    @SuppressWarnings("FutureReturnValueIgnored") // A release logs its own failure.
+    private void endSharesAfterPart() {
+        first.finished().thenRun(() -> acquirer.finish().forEach(SenderShare::end));
     }
 
     @Override
@@ -394,7 +430,12 @@ public final class ExchangeLocks extends OrderedCompletion
     public void beforeHandover(Exchange target) {
         owner = null;
         StepInProgress.cutOff(target);
-        ExchangeEndReporter next = new ExchangeEndReporter(LOCKS_END, ExchangeLineage.of(target), false, ended -> {});
+        ExchangeLineage lineage = ExchangeLineage.of(target);
+        LockSender sender = carrier;
+        LockSender receiver = new LockSender(lineage, sender);
+        ExchangeEndReporter next =
+                new ExchangeEndReporter(LOCKS_END, lineage, false, ended -> endShares(receiver, ended));
+        carrier = receiver;
         latest = next;
         target.getExchangeExtension().addOnCompletion(next);
         held.all().stream()
@@ -402,6 +443,27 @@ public final class ExchangeLocks extends OrderedCompletion
                 .forEach(lock -> lock.turns().addHolder(next));
         if (held.newestOpen().stream().anyMatch(hasMoved())) {
             endEarlierRound(target);
+        }
+        endSharesAfterPart();
+        sender.handOn(held.all().stream().filter(this::isShared).toList(), target);
+    }
+
+    /** Ticks and keys need no share, because {@link WorkEnd} waits for their senders. */
+    private boolean isShared(ExchangeLock lock) {
+        return lock.purpose().isOfLockStep()
+                && !lock.isManual()
+                && !lock.isEnded()
+                && lock.claims().movesWith(this);
+    }
+
+    private static void endShares(LockSender sender, Exchange exchange) {
+        ReleaseThrottle pace = new ReleaseThrottle();
+        for (SenderShare share : sender.finish()) {
+            if (!share.hasEnded() && mayStillBeWorking(exchange)) {
+                share.lock().abandonForGood();
+            }
+            LockReleaseRule.atCompletion(share, exchange);
+            pace.after(share.lock());
         }
     }
 
@@ -434,16 +496,19 @@ public final class ExchangeLocks extends OrderedCompletion
      * An operator can do the same through JMX, and then only the text tells it from the refusal of a full thread pool.
      */
     public static void abandonIfStillWorking(Exchange exchange) {
-        RejectedExecutionException woken =
-                exchange.getException() == null ? null : exchange.getException(RejectedExecutionException.class);
-        if (woken != null
-                && (exchange.getContext().isStopping()
-                        || String.valueOf(woken.getMessage())
-                                .startsWith("Interrupted while waiting for asynchronous"))) {
+        if (mayStillBeWorking(exchange)) {
             owned(exchange, LockSet::all).stream()
                     .filter(lock -> !lock.isManual())
                     .forEach(ExchangeLock::abandonForGood);
         }
+    }
+
+    private static boolean mayStillBeWorking(Exchange exchange) {
+        RejectedExecutionException woken =
+                exchange.getException() == null ? null : exchange.getException(RejectedExecutionException.class);
+        return woken != null
+                && (exchange.getContext().isStopping()
+                        || String.valueOf(woken.getMessage()).startsWith("Interrupted while waiting for asynchronous"));
     }
 
     @Override
@@ -463,6 +528,7 @@ public final class ExchangeLocks extends OrderedCompletion
         if (endsWithRoute) {
             endSteps(exchange);
         }
+        endShares(acquirer, exchange);
         if (hasBlocks) {
             abandonIfStillWorking(exchange);
             endClaims(first, exchange);

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lock outlasts Spring's afterCommit, in which a cache may write what the transaction has changed. But such a callback may
  * also wait for another taker of the lock, which we cannot see. So it gets one second, and any time that it spends in the lock.
+ *
+ * <p>Of a lock that has moved to a queue, the transaction keeps only the sender's share. It can lend that lock once the queue has finished.
  */
 public final class KeptLocks {
 
@@ -64,6 +67,9 @@ public final class KeptLocks {
         /** The lock as the latest exchange has held it, which may have asked for minHold. */
         private volatile ExchangeLock latest;
 
+        /** Set while the transaction has only a share in the lock. */
+        private volatile @Nullable SenderShare share;
+
         Kept(ExchangeLock lock, WatchedTransaction transaction) {
             this.latest = lock;
             this.lock = lock;
@@ -71,7 +77,31 @@ public final class KeptLocks {
         }
 
         boolean isInUse() {
-            return !returned.isDone() || lock.isLent();
+            return share == null && (!returned.isDone() || lock.isLent());
+        }
+
+        /** The queue may release the lock, and maxHold may end it. */
+        boolean isEndedShare() {
+            SenderShare own = share;
+            return own != null && own.hasEnded();
+        }
+
+        void takeWholeLock() {
+            share = null;
+            lock.releaseAfter(freed.thenCompose(free -> returned));
+        }
+
+        void takeWholeLockIfLeftAlone() {
+            SenderShare own = share;
+            if (own != null && own.isLast()) {
+                takeWholeLock();
+            }
+        }
+
+        /** Whether an early release would let a caller in that never waits. */
+        boolean isFreeAfterRelease() {
+            SenderShare own = share;
+            return !latest.isWithinMinHold() && (own == null || own.isLast());
         }
     }
 
@@ -81,13 +111,29 @@ public final class KeptLocks {
 
     private final ReleaseThrottle pace = new ReleaseThrottle();
 
+    private volatile boolean hasShares;
+
     private KeptLocks() {}
 
     /** Ends the lock for its exchange, and releases it when the transaction of this thread ends. */
     static void keep(ExchangeLock lock, WatchedTransaction transaction) {
+        Kept kept = new Kept(lock, transaction);
+        kept.takeWholeLock();
+        keep(kept);
+    }
+
+    /** Ends the share when the transaction of this thread ends. */
+    static void keep(SenderShare share, WatchedTransaction transaction) {
+        Kept kept = new Kept(share.lock(), transaction);
+        kept.share = share;
+        keep(kept);
+    }
+
+    private static void keep(Kept kept) {
+        ExchangeLock lock = kept.lock;
+        WatchedTransaction transaction = kept.transaction;
         KeptLocks locks = Objects.requireNonNullElseGet(OF_THREAD.get(), KeptLocks::new);
         OF_THREAD.set(locks);
-        Kept kept = new Kept(lock, transaction);
         lock.keptBy(Thread.currentThread());
         if (locks.add(kept)) {
             RouteShapeWarnings.transactionKeepsManyLocks(lock.site().route(), MANY);
@@ -95,7 +141,6 @@ public final class KeptLocks {
         if (transaction.readOnly) {
             RouteShapeWarnings.readOnlyTransactionKeepsLock(lock.site().route(), lock.names());
         }
-        lock.releaseAfter(kept.freed.thenCompose(free -> kept.returned));
         transaction.whenLocksEnd(() -> locks.free(kept));
         if (lock.purpose().kind() != LockPurpose.Kind.LOCK || transaction.isCommitted()) {
             transaction.whenCommitted(() -> locks.free(kept));
@@ -137,6 +182,7 @@ public final class KeptLocks {
     /** Keeps the lock, and returns whether the thread now keeps so many that the log should warn. */
     private synchronized boolean add(Kept kept) {
         int before = byName.size();
+        hasShares = hasShares || kept.share != null;
         for (String name : kept.lock.names()) {
             byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(kept);
         }
@@ -151,6 +197,11 @@ public final class KeptLocks {
             if (byName.isEmpty() && equals(OF_THREAD.get())) {
                 OF_THREAD.remove();
             }
+        }
+        SenderShare share = kept.share;
+        if (share != null) {
+            kept.lock.shares().explainEnd(); // Whoever frees it early has warned.
+            share.end();
         }
         if (kept.freed.complete(null)) {
             pace.after(kept.lock);
@@ -227,7 +278,9 @@ public final class KeptLocks {
             List<String> names, Predicate<ExchangeLock> onEngine, Predicate<ExchangeLock> lasts) {
         for (Kept kept : named(names.subList(0, 1))) {
             ExchangeLock lock = kept.lock;
-            boolean fits = lock.purpose().kind() == LockPurpose.Kind.LOCK
+            kept.takeWholeLockIfLeftAlone();
+            boolean fits = kept.share == null
+                    && lock.purpose().kind() == LockPurpose.Kind.LOCK
                     && lock.names().containsAll(names)
                     && !kept.latest.hasMinHold()
                     && onEngine.test(lock);
@@ -241,19 +294,32 @@ public final class KeptLocks {
     /** Releases the kept locks that the exchange needs but cannot borrow, unless minHold refuses it anyway. */
     public void release(List<String> names, Predicate<ExchangeLock> onEngine, boolean waits) {
         named(names).stream()
-                .filter(kept -> onEngine.test(kept.lock) && (waits || !kept.latest.isWithinMinHold()))
+                .filter(kept -> onEngine.test(kept.lock) && (waits || kept.isFreeAfterRelease()))
                 .forEach(this::freeEarly);
     }
 
     /**
-     * Releases the kept locks, to avoid a deadlock. Call this before the exchange waits for a lock, permit, key or tick
+     * Releases the kept locks and the shares of senders, to avoid a deadlock. Call this before the exchange waits for a lock, permit, key or tick
      * that somebody else has.
      */
     public static void releaseBeforeWait(Exchange exchange) {
+        SenderShares.beforeWait(exchange).ifPresent(Runnable::run);
         KeptLocks locks = of(exchange);
         if (locks != null) {
             locks.all().forEach(locks::freeEarly);
         }
+    }
+
+    /** Whether {@link #releaseBeforeWait} would find anything. */
+    public static boolean areHeldUpBy(Exchange exchange) {
+        return of(exchange) != null || !SenderShares.heldUpBy(exchange).isEmpty();
+    }
+
+    /** Returns the open shares. It does not search a transaction that has never kept one. */
+    List<SenderShare> shares() {
+        return !hasShares
+                ? List.of()
+                : all().stream().flatMap(kept -> Stream.ofNullable(kept.share)).toList();
     }
 
     /**
@@ -268,7 +334,7 @@ public final class KeptLocks {
 
     /** Releases a kept lock before the commit, unless Java code still needs it. */
     private void freeEarly(Kept kept) {
-        if (kept.lock.isLent() || kept.latest.isLent()) {
+        if (kept.share == null && (kept.lock.isLent() || kept.latest.isLent())) {
             return;
         }
         if (kept.lock.purpose().kind() == LockPurpose.Kind.LOCK) {
@@ -286,6 +352,7 @@ public final class KeptLocks {
         for (String name : names) {
             found.addAll(byName.getOrDefault(name, List.of()));
         }
+        found.removeIf(Kept::isEndedShare);
         return found;
     }
 }

@@ -7,7 +7,7 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The completions that own a lock, the last of which ends it. The claim of a lock step moves to {@code seda:} with its
+ * The completions that own a lock, the last of which ends it or leaves it to its senders. The claim of a lock step moves to {@code seda:} with its
  * completion. The claim of a policy stays with the exchange of the block. Thread-safe.
  */
 final class LockOwnership {
@@ -64,6 +64,10 @@ final class LockOwnership {
 
     synchronized boolean isInBlock() {
         return !ofBlocks.isEmpty();
+    }
+
+    synchronized int blocks() {
+        return ofBlocks.size();
     }
 
     boolean isOwnedBy(Exchange exchange) {

@@ -21,6 +21,7 @@ import org.apache.camel.Exchange;
  *
  * <p>A transaction keeps no lock for a part of a split, because every waiter would wait for the whole batch. The route
  * must ask for that with shareUnitOfWork, and the log says so. It keeps a permit only if nothing but the commit follows.
+ * A lock that has moved to a queue also waits for the exchanges that have sent it there: see {@link LockSender}.
  */
 public final class LockReleaseRule {
 
@@ -28,8 +29,10 @@ public final class LockReleaseRule {
     public enum Step {
         /** The exchange or its transaction keeps the lock until after the commit. */
         PUT_OFF,
-        /** The exchange has entered the lock more than once. */
+        /** The exchange has entered the lock more than once, or shares it with work behind a queue. */
         STILL_HELD,
+        /** The exchange has handed the lock on, and it has ended since. */
+        ALREADY_RELEASED,
         /** The caller must release the lock. */
         DUE
     }
@@ -39,6 +42,30 @@ public final class LockReleaseRule {
     /** Leaves one entry of the lock in a release step. */
     public static Step atStep(ExchangeLock lock, Exchange exchange) {
         return leave(lock, exchange, () -> lock.entries().leave(ReentryCount.LockEntry.of(exchange)));
+    }
+
+    /** Leaves one entry in the release step of an exchange that has handed the lock on. */
+    public static Step atStep(SenderShare share, Exchange sender) {
+        ExchangeLock lock = share.lock();
+        if (!share.hasEnded() && lock.lastsUntilCommit() && CurrentTransaction.isOpen(sender)) {
+            return Step.PUT_OFF;
+        }
+        if (!share.hasEnded() && !share.leaveEntry()) {
+            return Step.STILL_HELD;
+        }
+        lock.shares().explainEnd();
+        lock.shares().noteRelease(sender.getExchangeId());
+        boolean isLast = share.leave();
+        boolean wasEnded = lock.isEnded();
+        lock.turns().makeWay(sender);
+        if (!isLast) {
+            return wasEnded ? Step.ALREADY_RELEASED : Step.STILL_HELD;
+        }
+        if (lock.isLent() || lock.isBorrowed()) {
+            lock.release();
+            return Step.PUT_OFF;
+        }
+        return Step.DUE;
     }
 
     private static Step leave(ExchangeLock lock, Exchange exchange, BooleanSupplier leavesLastEntry) {
@@ -68,6 +95,14 @@ public final class LockReleaseRule {
             lock.turns().leave(exchange, false);
             return false;
         }
+        if (!lock.shares().isEmpty() && !isPutOff(lock, exchange)) {
+            lock.entries().leaveBlock(exchange.getExchangeId());
+            lock.turns().leave(exchange, false);
+            if (lock.claims().isEmpty()) {
+                leaveToSenders(lock, exchange);
+            }
+            return false;
+        }
         return leave(lock, exchange, () -> lock.entries().leaveBlock(exchange.getExchangeId())) == Step.DUE;
     }
 
@@ -77,9 +112,30 @@ public final class LockReleaseRule {
 
     /** Ends the lock with its exchange. */
     static void atCompletion(ExchangeLock lock, Exchange exchange, ReleaseThrottle pace) {
-        if (lock.needsRelease() && !(lock.purpose().isOfLockStep() && leaveToTransaction(lock, exchange))) {
+        if (lock.needsRelease() && !lock.shares().isEmpty()) {
+            leaveToSenders(lock, exchange);
+        } else if (lock.needsRelease() && !(lock.purpose().isOfLockStep() && leaveToTransaction(lock, exchange))) {
             lock.releaseAfterWork();
             pace.after(lock);
+        }
+    }
+
+    /** The last owner ends like one more sender, so that its own transaction counts too, and exactly one of them releases. */
+    private static void leaveToSenders(ExchangeLock lock, Exchange owner) {
+        SenderShare own = new SenderShare(lock, owner.getExchangeId(), "");
+        lock.leaveToSenders();
+        atCompletion(own, owner);
+    }
+
+    /** Ends the share with its sender, or leaves it to the sender's transaction. */
+    static void atCompletion(SenderShare share, Exchange sender) {
+        ExchangeLock lock = share.lock();
+        boolean wanted = share.isOpen() && lock.lastsUntilCommit() && !lock.isBorrowed();
+        WatchedTransaction current = wanted ? CurrentTransaction.current(sender) : null;
+        if (current != null && !ExchangeCopyKinds.isPart(sender)) {
+            KeptLocks.keep(share, current);
+        } else {
+            share.end();
         }
     }
 
@@ -89,15 +145,13 @@ public final class LockReleaseRule {
             lock.release();
             return true;
         }
-        boolean wanted =
-                lock.purpose().kind() == LockPurpose.Kind.LOCK && lock.rules().untilCommit();
+        boolean wanted = lock.lastsUntilCommit();
         WatchedTransaction current = CurrentTransaction.current(exchange);
         if (current != null && !ExchangeCopyKinds.isPart(exchange) && (wanted || commitsNext(exchange))) {
             KeptLocks.keep(lock, current);
             return true;
         }
-        WatchedTransaction first = lock.site().transaction();
-        if (wanted && !lock.isLent() && (current != null || (first != null && !first.hasEnded()))) {
+        if (lock.endsBeforeCommit() || (wanted && !lock.isLent() && current != null)) {
             RouteShapeWarnings.lockEndsBeforeCommit(lock.site().route(), lock.names());
         }
         return false;

@@ -39,6 +39,12 @@ public final class ReentryTurn {
     /** Whether this turn may be waiting for an entrant in the queue. Nobody else can enter before this turn ends. */
     boolean awaitsWaiter;
 
+    /** When this turn opened, or when a turn directly within it last ended. */
+    long advancedNanos;
+
+    /** When the timeout of the wait began: at the request, and again at each advance that the waiter has seen. */
+    long waitsSinceNanos;
+
     ReentryTurn(ExchangeLineage entrant, boolean isCall) {
         this.entrant = entrant;
         this.isCall = isCall;

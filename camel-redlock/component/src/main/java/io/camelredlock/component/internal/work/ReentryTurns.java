@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * holder, so an entrant can lend the lock on. The turn of a call ends with the call. The turn of a step ends with its block, its
  * release step or its exchange. If the holder stops waiting, as after a time-out, the turn runs to its end, and the release waits
  * for it. Waiters get their turns in the order in which they came, and hear of it outside the monitor.
+ *
+ * <p>The timeout of an awaited entrant begins again whenever a turn ahead of it ends, or the last of many parts would time out on
+ * a lock that nobody else wants. Turns within those turns do not count, so a part that loops cannot keep the others waiting for ever.
  */
 public final class ReentryTurns {
 
@@ -38,6 +42,11 @@ public final class ReentryTurns {
     public static final long LOOK_MILLIS = 250;
 
     private final Lease lease;
+    private final LongSupplier clock;
+
+    /** When an outermost turn last ended. */
+    @GuardedBy("this")
+    private long advancedNanos;
 
     @GuardedBy("this")
     private final List<ExchangeEndReporter> holders = new ArrayList<>(1);
@@ -57,7 +66,9 @@ public final class ReentryTurns {
 
     private volatile CompletableFuture<?> vacant = CompletableFuture.completedFuture(null);
 
-    ReentryTurns(Lease lease) {
+    ReentryTurns(Lease lease, LongSupplier clock) {
+        this.clock = clock;
+        this.advancedNanos = clock.getAsLong();
         this.lease = lease;
     }
 
@@ -129,6 +140,7 @@ public final class ReentryTurns {
     @GuardedBy("this")
     private void enqueue(ReentryTurn turn) {
         waiting.add(turn);
+        turn.waitsSinceNanos = clock.getAsLong();
         open.forEach(inside -> inside.awaitsWaiter |= inside.waitsFor(turn));
         turn.entrant.origins().forEach(step -> waitingCopies.merge(step.exchangeId(), 1, Integer::sum));
     }
@@ -210,6 +222,7 @@ public final class ReentryTurns {
         }
         turn.stay = turn;
         turn.entries = 1;
+        turn.advancedNanos = clock.getAsLong();
         turn.awaitsWaiter = waitingCopies.containsKey(turn.entrant.exchangeId());
         open.add(turn);
     }
@@ -299,6 +312,12 @@ public final class ReentryTurns {
     private void end(ReentryTurn turn) {
         CompletableFuture<?> emptied;
         synchronized (this) {
+            int depth = open.indexOf(turn);
+            if (depth == 0) {
+                advancedNanos = clock.getAsLong();
+            } else if (depth > 0) {
+                open.get(depth - 1).advancedNanos = clock.getAsLong();
+            }
             emptied = open.remove(turn) && open.isEmpty() ? vacant : null;
             turn.awaiting.forEach(step -> step.forget(turn.desertion));
         }
@@ -349,11 +368,38 @@ public final class ReentryTurns {
         }
     }
 
+    /**
+     * Returns how many milliseconds of its timeout a waiter has left, which may be negative.
+     *
+     * @param isPatient whether the timeout begins again when a turn ahead ends, provided that the entrant is awaited
+     */
+    public synchronized long renewTimeout(ReentryTurn turn, Duration timeout, boolean isPatient) {
+        if (isPatient) {
+            lastAdvanceBefore(turn)
+                    .filter(advance -> advance - turn.waitsSinceNanos > 0)
+                    .ifPresent(advance -> turn.waitsSinceNanos = advance);
+        }
+        return timeout.toMillis() - TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - turn.waitsSinceNanos);
+    }
+
+    /** Empty if neither the holder nor an open turn waits for the entrant. */
+    @GuardedBy("this")
+    private Optional<Long> lastAdvanceBefore(ReentryTurn turn) {
+        for (int depth = open.size() - 1; depth >= 0; depth--) {
+            if (open.get(depth).waitsFor(turn)) {
+                return Optional.of(open.get(depth).advancedNanos);
+            }
+        }
+        return holder().filter(turn.entrant::keepsPaceWith).isPresent() ? Optional.of(advancedNanos) : Optional.empty();
+    }
+
     /** Blocks until the turn has its answer. A thread that waits on a future may be made to run the route that depends on it. */
-    public void await(ReentryTurn turn, Duration timeout) throws InterruptedException {
+    public void await(ReentryTurn turn, Duration timeout, boolean isPatient) throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
         turn.answer().thenRun(answered::countDown);
-        for (long left = timeout.toMillis(); left > 0 && turn.isWaiting(); left -= LOOK_MILLIS) {
+        for (long left = timeout.toMillis();
+                left > 0 && turn.isWaiting();
+                left = renewTimeout(turn, timeout, isPatient)) {
             if (!answered.await(Math.min(left, LOOK_MILLIS), TimeUnit.MILLISECONDS)) {
                 closeIfEnded();
             }

@@ -12,6 +12,7 @@ import io.camelredlock.core.ThreadLocks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePattern;
@@ -39,6 +40,14 @@ public record RouteLockLender(CamelEngine engine, CamelContext context) implemen
         CALLER.set(outer);
     }
 
+    /** Lets a new exchange find the shares of the exchange whose step has sent it on this thread. */
+    public static void noteCaller(Exchange called) {
+        Exchange caller = SenderShares.exist() ? CALLER.get() : null;
+        if (caller != null && !caller.equals(called)) {
+            SenderShares.noteCaller(caller, called);
+        }
+    }
+
     @Override
     public boolean isInTransaction() {
         return CurrentTransaction.mayWrite(context);
@@ -59,6 +68,8 @@ public record RouteLockLender(CamelEngine engine, CamelContext context) implemen
             if (!request.timeout().isZero()) {
                 ExchangeLocks.beforeWait(caller, names, this::isOnEngine);
             }
+            SenderShares.makeWay(
+                    caller, names, this::isOnEngine, !request.timeout().isZero());
         }
         return kept().flatMap(locks ->
                 locks.lendToCall(names, this::isOnEngine, !request.timeout().isZero()));
@@ -83,6 +94,28 @@ public record RouteLockLender(CamelEngine engine, CamelContext context) implemen
         return (caller != null && locksAround(caller, namesOf(request)).stream().anyMatch(this::isOnEngine))
                 || kept().filter(locks -> locks.has(namesOf(request), this::isOnEngine))
                         .isPresent();
+    }
+
+    @Override
+    public Optional<Runnable> makeWayFor(LeaseRequest request) {
+        Exchange caller = CALLER.get();
+        List<SenderShare> own = caller == null ? List.of() : SenderShares.heldUpBy(caller);
+        List<SenderShare> ofTransaction = kept().map(KeptLocks::shares).orElse(List.of());
+        if (own.isEmpty() && ofTransaction.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean waits = !request.timeout().isZero();
+        List<SenderShare> others = new ArrayList<>();
+        for (SenderShare share :
+                Stream.concat(own.stream(), ofTransaction.stream()).toList()) {
+            if (request.resources().get(0).space() == Resource.Space.LOCK
+                    && share.blocks(namesOf(request), this::isOnEngine, waits)) {
+                share.end();
+            } else if (waits) {
+                others.add(share);
+            }
+        }
+        return SenderShares.givingUp(others);
     }
 
     private static List<ExchangeLock> locksAround(Exchange caller, List<String> names) {

@@ -60,6 +60,29 @@ public final class RouteShapeWarnings {
         }
     }
 
+    static void senderGivesUpShare(@Nullable Route route, List<String> names) {
+        if (route != null && isFirst(route, "share")) {
+            LOG.warn(
+                    "An exchange has sent the lock {} of route '{}' to a queue, and now gives up its own share in it, because"
+                            + " it must wait for another lock and keeping this one could deadlock. Its later steps are not"
+                            + " protected. If they need the lock, acquire both locks before the send, or send with wireTap."
+                            + " Otherwise add a release step after the send. This warning appears once for each route",
+                    SafeText.line(names),
+                    route.getRouteId());
+        }
+    }
+
+    static void shareEndsAtMaxHold(@Nullable Route route, List<String> names) {
+        if (route != null && isFirst(route, "maxHold")) {
+            LOG.warn(
+                    "The lock {} of route '{}' has reached maxHold. The work behind the queue has finished, but the exchange"
+                            + " that sent it there goes on without the lock. If its later steps need the lock, raise maxHold."
+                            + " Otherwise add a release step after the send. This warning appears once for each route",
+                    SafeText.line(names),
+                    route.getRouteId());
+        }
+    }
+
     static void readOnlyTransactionKeepsLock(@Nullable Route route, List<String> names) {
         if (route != null && isFirst(route, "read-only")) {
             LOG.warn(

@@ -184,6 +184,11 @@ public final class StepInProgress {
         return origin;
     }
 
+    @Nullable
+    UnitOfWork unit() {
+        return unit;
+    }
+
     /** Whether code has made the copy with {@code Exchange.copy()}, which leaves it in the unit of work of the original. */
     boolean hasLentUnitTo(Exchange copy) {
         return kind == Kind.CODE && unit != null && ParallelParts.isSameUnit(unit, copy.getUnitOfWork());

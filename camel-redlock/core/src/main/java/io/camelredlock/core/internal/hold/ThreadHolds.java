@@ -4,6 +4,8 @@ package io.camelredlock.core.internal.hold;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.LockTakenException;
+import io.camelredlock.core.RedlockClosedException;
+import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.ThreadLocks;
 import io.camelredlock.core.Ticker;
@@ -87,6 +89,10 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
             for (Resource resource : request.resources()) {
                 reenter(part(request, List.of(resource)), ThreadHold.Need.CALL, began)
                         .ifPresentOrElse(entered::add, () -> missing.add(resource));
+                if (missing.isEmpty()
+                        && ticker.nanos() - began > request.timeout().toNanos()) {
+                    began = ticker.nanos(); // The host has renewed the timeout, so the other resources get it too.
+                }
             }
             if (!missing.isEmpty()) {
                 AtomicReference<String> holder = new AtomicReference<>();
@@ -204,13 +210,36 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
     }
 
     private Optional<Lease> await(LeaseRequest request, Consumer<String> refusedBy) throws InterruptedException {
+        Optional<Runnable> beforeWait = makeWayFor(request);
         warnings.beforeWait(request, () -> holds(request));
         entries.checkNotRefused();
+        Optional<Lease> free = beforeWait.isPresent() ? acquireIfFree(request) : Optional.empty();
+        if (free.isPresent()) {
+            return free;
+        }
+        beforeWait.ifPresent(Runnable::run);
         return late.acquire(request, refusedBy);
+    }
+
+    @Override
+    public Optional<Runnable> makeWayFor(LeaseRequest request) {
+        return host.makeWayFor(request);
+    }
+
+    /** The single attempt still serves a takeover wait, which cannot deadlock. */
+    private Optional<Lease> acquireIfFree(LeaseRequest request) throws InterruptedException {
+        try {
+            return late.acquire(request.retryCount(0), holder -> {});
+        } catch (RedlockClosedException stopped) {
+            throw stopped;
+        } catch (RedlockException reportedByTheWaitIfItLasts) {
+            return Optional.empty();
+        }
     }
 
     private Optional<Lease> tryOnce(LeaseRequest request) {
         entries.checkNotRefused();
+        makeWayFor(request);
         return late.tryAcquire(request);
     }
 

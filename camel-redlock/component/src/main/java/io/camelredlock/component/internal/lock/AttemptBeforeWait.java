@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.lock;
+
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Tries a lock or permit once, and runs an action before it waits for it. Never blocks. */
+@SuppressWarnings("FutureReturnValueIgnored") // Each outcome ends up in the result.
+final class AttemptBeforeWait {
+
+    private final Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine;
+    private final CompletableFuture<Optional<Lease>> result = new CompletableFuture<>();
+
+    AttemptBeforeWait(Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine) {
+        this.engine = engine;
+    }
+
+    /** Cancel the result to stop waiting. */
+    CompletableFuture<Optional<Lease>> acquire(LeaseRequest request, Runnable beforeWait) {
+        // The single attempt still serves a takeover wait, which cannot deadlock.
+        ask(request.retryCount(0)).whenComplete((lease, failure) -> {
+            if (failure == null ? lease.isPresent() : failure instanceof CancellationException) {
+                deliver(lease, failure);
+                return;
+            }
+            try {
+                beforeWait.run();
+                ask(request).whenComplete(this::deliver);
+            } catch (RuntimeException stopped) {
+                result.completeExceptionally(stopped);
+            }
+        });
+        return result;
+    }
+
+    private CompletableFuture<Optional<Lease>> ask(LeaseRequest request) {
+        CompletableFuture<Optional<Lease>> acquiring = engine.apply(request);
+        result.whenComplete((lease, failure) -> acquiring.cancel(true));
+        return acquiring;
+    }
+
+    private void deliver(Optional<Lease> lease, @Nullable Throwable failure) {
+        if (failure != null) {
+            result.completeExceptionally(failure);
+        } else if (!result.complete(lease)) {
+            lease.ifPresent(Lease::releaseAsync);
+        }
+    }
+}

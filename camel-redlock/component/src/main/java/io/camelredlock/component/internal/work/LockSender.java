@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import java.util.List;
+import org.apache.camel.Exchange;
+import org.apache.camel.spi.UnitOfWork;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An exchange that has the locks of steps, and may hand them on to a queue. Thread-safe.
+ *
+ * <p>Camel moves the completions of an exchange to its copy behind {@code seda:}, which then owns the locks: only it may extend
+ * them, hand them over, or release them for everybody. But the sender's later steps still need them, so it keeps a
+ * {@link SenderShare} in each. <b>A lease lasts until its owner and all its shares have ended.</b> Each further queue adds a
+ * share. A share only puts off the release, and {@link ReentryTurns} alone decides who enters.
+ *
+ * <pre>
+ * the sender                                             its share
+ * ends                                                   ends, or goes to {@link KeptLocks} until the commit
+ * runs a release step                                    ends, unless its transaction needs it
+ * asks for the lock again, polls a queue, or hands on
+ *   another lock                                         ends, because the sender makes way
+ * is about to wait for something else that is taken      ends with a warning, because the other side may need this lock
+ * outlasts both the queue and maxHold                    ends with a warning, and the sender goes on
+ * </pre>
+ */
+final class LockSender {
+
+    private final ExchangeLineage lineage;
+
+    /** The exchange from which this one has the locks. Null if it has acquired them, and once its send cannot fail any more. */
+    private volatile @Nullable LockSender previous;
+
+    private final boolean hasAcquired;
+
+    /** Null before the first step of a queued exchange. */
+    private volatile @Nullable UnitOfWork unit;
+
+    private volatile List<SenderShare> shares = List.of();
+    private volatile boolean finished;
+
+    LockSender(ExchangeLineage lineage, @Nullable LockSender previous) {
+        this.lineage = lineage;
+        this.previous = previous;
+        this.hasAcquired = previous == null;
+        this.unit = lineage.unit();
+    }
+
+    boolean hasArrived() {
+        return unit != null;
+    }
+
+    void arriveIn(Exchange exchange) {
+        unit = exchange.getUnitOfWork();
+        previous = null; // A route that feeds itself would build an endless chain.
+    }
+
+    /** Keeps a share in each of the locks, and ends the shares of earlier rounds. */
+    void handOn(List<ExchangeLock> locks, Exchange receiver) {
+        UnitOfWork own = unit;
+        if (own == null || finished || locks.isEmpty() || ParallelParts.isSameUnit(own, receiver.getUnitOfWork())) {
+            return;
+        }
+        List<SenderShare> earlier = SenderShares.ownedBy(own);
+        shares = locks.stream()
+                .map(lock -> new SenderShare(
+                        lock, hasAcquired ? lock.site().exchangeId() : lineage.exchangeId(), receiver.getExchangeId()))
+                .toList();
+        shares.forEach(share -> SenderShares.add(own, share));
+        earlier.stream()
+                .filter(share -> !share.wentTo(receiver) && !isOfOriginal(share))
+                .forEach(SenderShare::endRound);
+        if (finished) { // A late copy in the unit of work has sent them, and the end has missed the shares.
+            shares.forEach(SenderShare::end);
+        }
+    }
+
+    /** A part that hands on a lock of its own does not speak for the exchange that was split. */
+    private boolean isOfOriginal(SenderShare share) {
+        if (lineage.exchangeId().equals(share.senderId())) { // Sequential parts store their locks in the original.
+            return shares.stream().noneMatch(later -> later.senderId().equals(share.senderId()));
+        }
+        return lineage.origins().stream().anyMatch(step -> step.exchangeId().equals(share.senderId()));
+    }
+
+    /** Undoes a send that the queue has refused, and returns the exchange that has the locks again. */
+    LockSender refuse() {
+        LockSender sender = previous;
+        if (sender == null) {
+            return this;
+        }
+        sender.takeShares().forEach(SenderShare::end);
+        return sender;
+    }
+
+    /** Returns the shares, which the caller must end or leave to a transaction. */
+    List<SenderShare> finish() {
+        finished = true;
+        return takeShares();
+    }
+
+    private List<SenderShare> takeShares() {
+        List<SenderShare> taken = shares;
+        UnitOfWork own = unit;
+        if (own != null && !taken.isEmpty()) {
+            shares = List.of();
+            taken.forEach(share -> SenderShares.remove(own, share));
+        }
+        return taken;
+    }
+}

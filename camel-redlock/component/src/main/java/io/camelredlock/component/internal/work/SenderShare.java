@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.apache.camel.Exchange;
+
+/** What an exchange keeps of a lock or permit that it has handed on. {@link LockSender} explains it. Thread-safe. */
+public final class SenderShare {
+
+    private final ExchangeLock lock;
+    private final String senderId;
+    private final String receiverId;
+    private final CompletableFuture<?> ended = new CompletableFuture<>();
+
+    /** The sender's own count, because the entries of the lock have moved on with it. */
+    private final AtomicInteger entries;
+
+    SenderShare(ExchangeLock lock, String senderId, String receiverId) {
+        this.lock = lock;
+        this.senderId = senderId;
+        this.receiverId = receiverId;
+        this.entries = new AtomicInteger(lock.entries().count() - lock.claims().blocks());
+        lock.shares().add();
+    }
+
+    public ExchangeLock lock() {
+        return lock;
+    }
+
+    String senderId() {
+        return senderId;
+    }
+
+    boolean wentTo(Exchange receiver) {
+        return receiverId.equals(receiver.getExchangeId());
+    }
+
+    CompletionStage<?> ended() {
+        return ended;
+    }
+
+    boolean hasEnded() {
+        return ended.isDone() || lock.isEnded();
+    }
+
+    /** Whether the share still keeps others out. */
+    boolean isOpen() {
+        return !hasEnded() && lock.lease().isValid();
+    }
+
+    /** Whether the end of this share would release the lock. */
+    boolean isLast() {
+        return isOpen() && lock.shares().isDownToOne();
+    }
+
+    /** Whether the share keeps its sender from acquiring the names. One that never waits gains nothing while the queue works. */
+    boolean blocks(List<String> names, Predicate<ExchangeLock> onEngine, boolean waits) {
+        return (waits ? isOpen() : isLast()) && lock.touches(names) && onEngine.test(lock);
+    }
+
+    /** Ends the share, and releases the lock if nobody else needs it. Never blocks. */
+    void end() {
+        if (leave()) {
+            if (lock.endsBeforeCommit() && !lock.isBorrowed()) {
+                RouteShapeWarnings.lockEndsBeforeCommit(lock.site().route(), lock.names());
+            }
+            lock.release();
+        }
+    }
+
+    /** Ends the share of a round or part, because the next one has its own lock. */
+    void endRound() {
+        lock.shares().endRound();
+        end();
+    }
+
+    /** Ends the share, and returns whether the caller must release the lock. */
+    boolean leave() {
+        return ended.complete(null) && lock.shares().remove() && lock.needsRelease();
+    }
+
+    /** Ends the share with a warning, because its sender is about to wait for somebody who may need this lock. */
+    void giveUp() {
+        if (isOpen()) {
+            lock.shares().explainEnd();
+            RouteShapeWarnings.senderGivesUpShare(lock.site().route(), lock.names());
+            end();
+        }
+    }
+
+    /** Leaves one of the sender's entries in a release step, and returns whether it was the last one. */
+    boolean leaveEntry() {
+        return entries.decrementAndGet() <= 0;
+    }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
+import io.camelredlock.component.internal.transaction.OrderedCompletion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.camel.Exchange;
+import org.apache.camel.spi.UnitOfWork;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the shares that would stay held for as long as an exchange waits, and ends them. Thread-safe.
+ *
+ * <p>It lists them by unit of work, because they last as long as that. A property of the sender would not do: the next round of a
+ * {@code loop} with {@code copy} does not see it, and would wait for the share of the round before.
+ */
+public final class SenderShares {
+
+    private static final Map<Unit, Set<SenderShare>> OWN = new ConcurrentHashMap<>();
+
+    /** The shares of senders whose code has called a route with a new exchange, by the unit of that exchange. */
+    private static final Map<Unit, List<SenderShare>> OF_CALLERS = new ConcurrentHashMap<>();
+
+    private static final ProtectedExchangeProperty<Sent> SENT = new ProtectedExchangeProperty<>("CamelRedlockSent");
+
+    /** The shares from the latest send. A release step finds them here even if they have ended, and so does not fail by chance. */
+    private record Sent(String senderId, List<SenderShare> shares) {}
+
+    /** Compares by identity, which tells the stand-ins of parallel parts from the unit that they share. */
+    private record Unit(@Nullable UnitOfWork work) {
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Unit unit && unit.work == work;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(work);
+        }
+    }
+
+    private SenderShares() {}
+
+    static void add(UnitOfWork unit, SenderShare share) {
+        OWN.compute(new Unit(unit), (same, known) -> {
+            Set<SenderShare> all = known == null ? ConcurrentHashMap.newKeySet(2) : known;
+            all.add(share);
+            return all;
+        });
+        share.ended().thenRun(() -> remove(unit, share));
+        share.lock().lease().addListener((lease, loss) -> remove(unit, share)); // The sender may never complete.
+    }
+
+    static void remove(UnitOfWork unit, SenderShare share) {
+        OWN.computeIfPresent(new Unit(unit), (same, all) -> all.remove(share) && all.isEmpty() ? null : all);
+    }
+
+    static List<SenderShare> ownedBy(@Nullable UnitOfWork unit) {
+        return List.copyOf(OWN.getOrDefault(new Unit(unit), Set.of()));
+    }
+
+    /** Whether the exchange or its caller has a share. This runs before every step, so the usual case allocates nothing. */
+    public static boolean concern(Exchange exchange) {
+        return !OWN.isEmpty() && isListed(exchange.getUnitOfWork());
+    }
+
+    private static boolean isListed(@Nullable UnitOfWork work) {
+        Unit unit = new Unit(work);
+        return OWN.containsKey(unit) || OF_CALLERS.containsKey(unit);
+    }
+
+    static boolean exist() {
+        return !OWN.isEmpty();
+    }
+
+    /** Notes that a step of the caller waits for a new exchange, which nothing else ties to it. */
+    static void noteCaller(Exchange caller, Exchange called) {
+        UnitOfWork work = called.getUnitOfWork();
+        if (work == null || StepInProgress.isNotedIn(called) || isListed(work)) {
+            return;
+        }
+        List<SenderShare> shares = heldUpBy(caller);
+        if (!shares.isEmpty()) {
+            OF_CALLERS.put(new Unit(work), shares);
+            called.getExchangeExtension().addOnCompletion(new EndOfCall(new Unit(work)));
+        }
+    }
+
+    /** Returns the open shares of the exchange and of those that wait for it. It may block for a moment. */
+    static List<SenderShare> heldUpBy(Exchange exchange) {
+        if (!exist()) {
+            return List.of();
+        }
+        ExchangeLineage lineage = ExchangeLineage.of(exchange);
+        List<@Nullable UnitOfWork> units = new ArrayList<>();
+        units.add(lineage.unit());
+        if (lineage.origins().stream().anyMatch(step -> isListed(step.unit()))) {
+            for (StepInProgress step : lineage.origins()) {
+                lineage.settle(step::equals);
+                if (!step.waitsFor(lineage.thread())) {
+                    units.removeIf(unit -> unit == step.unit()); // A copy that was sent away may still be in that unit.
+                    break;
+                }
+                units.add(step.unit());
+            }
+        }
+        return units.stream()
+                .flatMap(unit -> Stream.concat(
+                        ownedBy(unit).stream(), OF_CALLERS.getOrDefault(new Unit(unit), List.of()).stream()))
+                .filter(share -> share.isOpen() && !share.lock().claims().isOwnedBy(exchange))
+                .toList();
+    }
+
+    /** Ends the shares that keep the exchange from acquiring the names. */
+    public static void makeWay(Exchange exchange, List<String> names, Predicate<ExchangeLock> onEngine, boolean waits) {
+        for (SenderShare share : heldUpBy(exchange)) {
+            if (share.blocks(names, onEngine, waits)) {
+                share.end();
+            }
+        }
+    }
+
+    /** Returns what must run before the exchange waits for a taken lock, if anything. It never blocks, and any thread may run it. */
+    public static Optional<Runnable> beforeWait(Exchange exchange) {
+        return givingUp(heldUpBy(exchange));
+    }
+
+    static Optional<Runnable> givingUp(List<SenderShare> shares) {
+        return shares.isEmpty() ? Optional.empty() : Optional.of(() -> shares.forEach(SenderShare::giveUp));
+    }
+
+    /** Call this after a step that has handed locks on. It returns the shares of the sender's unit of work. */
+    static List<SenderShare> afterSend(Exchange sender) {
+        List<SenderShare> shares = ownedBy(sender.getUnitOfWork());
+        if (!shares.isEmpty()) {
+            SENT.set(sender, new Sent(sender.getExchangeId(), shares));
+        }
+        return shares;
+    }
+
+    /** Finds the share that a release step of the exchange means. The step must name all its resources. */
+    public static Optional<SenderShare> find(Exchange sender, List<String> names, Predicate<ExchangeLock> onEngine) {
+        List<SenderShare> shares = new ArrayList<>(ownedBy(sender.getUnitOfWork()));
+        Sent sent = SENT.get(sender);
+        if (sent != null && sent.senderId().equals(sender.getExchangeId())) {
+            shares.addAll(sent.shares());
+        }
+        return shares.stream()
+                .filter(share ->
+                        Set.copyOf(share.lock().names()).equals(Set.copyOf(names)) && onEngine.test(share.lock()))
+                .findFirst();
+    }
+
+    private static final class EndOfCall extends OrderedCompletion {
+
+        private final Unit unit;
+
+        EndOfCall(Unit unit) {
+            super(LOCKS_END);
+            this.unit = unit;
+        }
+
+        @Override
+        public void onDone(Exchange called) {
+            OF_CALLERS.remove(unit);
+        }
+
+        @Override
+        public boolean allowHandover() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.lock;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.RedlockIdempotentRepository;
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.internal.work.ExchangeLocks;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.recipes.Permits;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.model.RouteDefinition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A sender gives up its share in a lock wherever keeping it could deadlock, and nowhere else. */
+@Isolated
+@Tag("camel-contract")
+final class SenderMakesWayIT extends SendingRoutes {
+
+    private static final String ASK = "direct:ask";
+    private static final String GIVES_UP = "gives up its own share";
+
+    private final String other = name + "-other";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"step", "try", "policy", "use", "acquire", "Java's try", "part", "request", "new exchange"})
+    void aSenderThatAsksAgainGetsTheLock(String way) throws Exception {
+        start(r -> {
+            r.from(START).to(step, AUDIT, ASK, LOOK);
+            addAsking(r, way, name);
+        });
+
+        call(START);
+
+        assertStory("free");
+        assertThat(log.text()).doesNotContain(GIVES_UP, "waits for its own lock");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "step",
+                "synchronous",
+                "permit",
+                "policy",
+                "use",
+                "acquire",
+                "Java's permit",
+                "part",
+                "new exchange"
+            })
+    void aSenderKeepsItsShareBesideAFreeLockAndGivesItUpForATakenOne(String way) throws Exception {
+        start(r -> {
+            r.from(START).to(step, AUDIT, ASK, LOOK, release);
+            addAsking(r, way, other);
+        });
+        call(START);
+        assertStory("held");
+        assertThat(warnings()).isEmpty();
+
+        contend(() -> call(START));
+        contend(() -> call(START));
+
+        assertThat(warnings()).singleElement().asString().contains(GIVES_UP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"step", "use"})
+    void soDoesItsTransaction(String way) throws Exception {
+        start(r -> {
+            r.from(START).to(step, AUDIT);
+            addAsking(r, way, other);
+        });
+        Runnable service = () -> inTransaction(() -> List.of(START, ASK, LOOK).forEach(this::call));
+        service.run();
+        assertStory("held");
+
+        contend(service);
+
+        assertThat(warnings())
+                .filteredOn(line -> line.contains("[" + name + "]"))
+                .hasSize(1);
+    }
+
+    /** Holds the other lock and its permits until the sender's lease has ended, as somebody does who locks in the opposite order. */
+    private void contend(Runnable sender) throws Exception {
+        int index = sent.size();
+        CompletableFuture<?> sending;
+        try (Lease taken = engine().acquire(
+                        engine().request(other, other + "#2").timeout(PATIENCE).autoExtend(true))
+                .orElseThrow()) {
+            sending = CompletableFuture.runAsync(sender);
+            until(() -> sent.size() > index && !sent.get(index).isValid());
+            assertThat(taken.isValid()).isTrue();
+        }
+        sending.get();
+    }
+
+    @Test
+    void aSenderGivesUpItsShareForAKeyWhoseHolderWaitsForTheLock() throws Exception {
+        RedlockIdempotentRepository keys = new RedlockIdempotentRepository("orders");
+        start(r -> {
+            r.from(START)
+                    .to(step, AUDIT)
+                    .idempotentConsumer(r.constant(name), keys)
+                    .log("no duplicate");
+            r.from(ASK)
+                    .idempotentConsumer(r.constant(name), keys)
+                    .process(locks.journal.step("key"))
+                    .process(exchange -> until(() -> !sent.isEmpty()))
+                    .to(step);
+        });
+        CompletableFuture<?> holderOfKey = CompletableFuture.runAsync(() -> call(ASK));
+        until(() -> locks.journal.has("key"));
+
+        call(START);
+
+        holderOfKey.get();
+        assertThat(warnings()).singleElement().asString().contains(GIVES_UP);
+    }
+
+    @Test
+    void aTransactionThatAsksAgainWhileTheQueueWorksMakesWayAndWarns() throws Exception {
+        start(r -> r.from(START).to(step, SHIP));
+
+        CompletableFuture<?> service = CompletableFuture.runAsync(
+                () -> inTransaction(() -> List.of(START, START).forEach(this::call)));
+        until(() -> !warnings().isEmpty());
+        look();
+        workMayEnd.countDown();
+        service.get();
+
+        assertStory("held");
+        assertThat(warnings()).singleElement().asString().contains("before its transaction has ended");
+    }
+
+    @Test
+    void anAttemptThatCannotSucceedCostsNoShare() throws Exception {
+        String attempt = "?operation=tryAcquire&failIfNotAcquired=false";
+        start(r -> r.from(START)
+                .to(step, SHIP, "redlock:" + name + attempt, "redlock:" + other + attempt)
+                .process(e -> finishQueue())
+                .to(LOOK));
+        locks.heldByOther(other);
+
+        call(START);
+
+        assertStory("held");
+    }
+
+    @Test
+    void aCopyThatNobodyAwaitsCostsNoShare() throws Exception {
+        start(r -> {
+            r.from(START)
+                    .to(step, AUDIT)
+                    .wireTap(ASK)
+                    .end()
+                    .to("seda:copy")
+                    .process(exchange -> until(() -> locks.journal.count("asked") == 2))
+                    .to(LOOK);
+            r.from("seda:copy").to(ASK);
+            r.from(ASK)
+                    .to("redlock:" + name + "?timeout=20ms&failIfNotAcquired=false")
+                    .process(locks.journal.step("asked"));
+        });
+
+        call(START);
+
+        assertStory("asked", "asked", "held");
+    }
+
+    @Test
+    void aSenderThatPollsAQueueMakesWay() throws Exception {
+        start(r -> r.from(START)
+                .to(step, AUDIT, LOOK)
+                .pollEnrich("seda:replies", 1)
+                .to(LOOK));
+
+        call(START);
+
+        assertStory("held", "free");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"loop", "loop with copies", "split", "shared split", "parallel split", "shared recipients"})
+    void roundsHoldOneLeaseAtATime(String shape) throws Exception {
+        start(r -> {
+            addRounds(r, shape);
+            r.from("direct:round")
+                    .setHeader("item", () -> name + sent.size() / 2)
+                    .to(step + "&synchronous=true&lockName=${header.item}", AUDIT)
+                    .process(exchange -> {
+                        assertThat(sent).filteredOn(Lease::isValid).containsExactly(sent.get(sent.size() - 1));
+                        assertThat(ExchangeLocks.seenBy(exchange)).hasSizeLessThan(4);
+                    });
+        });
+
+        call(START);
+
+        assertThat(sent).hasSize(8);
+        assertStory();
+        assertThat(warnings()).isEmpty();
+    }
+
+    private void addRounds(RouteBuilder r, String shape) {
+        RouteDefinition route = r.from(START).setBody(r.constant("direct:round,".repeat(7) + "direct:round"));
+        switch (shape) {
+            case "loop" -> route.loop(8).to("direct:round");
+            case "loop with copies" -> route.loop(8).copy().to("direct:round");
+            case "split" -> route.split(r.body()).to("direct:round");
+            case "shared split" -> route.split(r.body()).shareUnitOfWork().to("direct:round");
+            case "parallel split" ->
+                route.split(r.body())
+                        .shareUnitOfWork()
+                        .executorService(
+                                locks.context.getExecutorServiceManager().newSingleThreadExecutor(this, "parts"))
+                        .to("direct:round");
+            default -> route.recipientList(r.body()).shareUnitOfWork();
+        }
+    }
+
+    private void addAsking(RouteBuilder r, String way, String wanted) {
+        String lock = step.replace(name, wanted);
+        RedlockPolicy policy = new RedlockPolicy();
+        policy.setResource(wanted);
+        r.from("direct:lock").to(lock);
+        r.from("seda:lock").to(lock);
+        RouteDefinition route = r.from(ASK);
+        switch (way) {
+            case "step" -> route.to(lock);
+            case "synchronous" -> route.to(lock + "&synchronous=true");
+            case "permit" -> route.to(lock + "&permits=2");
+            case "try" -> route.to("redlock:" + wanted + "?operation=tryAcquire");
+            case "policy" -> route.policy(policy).process(exchange -> {});
+            case "part" -> route.multicast().parallelProcessing().to("direct:lock");
+            case "request" -> route.to("seda:lock?waitForTaskToComplete=Always");
+            case "new exchange" -> route.process(exchange -> call("direct:lock"));
+            default -> route.process(exchange -> askInJava(way, wanted));
+        }
+    }
+
+    private void askInJava(String way, String wanted) throws Exception {
+        LeaseRequest request = engine().request(wanted).timeout(PATIENCE.dividedBy(2));
+        switch (way) {
+            case "use" ->
+                assertThat(engine().use(request, (lease, signal) -> true)).isPresent();
+            case "acquire" -> engine().acquire(request).orElseThrow().close();
+            case "Java's try" -> engine().tryAcquire(wanted).orElseThrow().close();
+            default -> new Permits(engine(), 2).acquire(request).orElseThrow().close();
+        }
+    }
+}
