@@ -11,17 +11,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 
-/** Every way to enter a lock. */
+/** Every way to enter a lock, or to work without asking for it. */
 enum Entering {
     STEP,
     POLICY,
     USE,
     LOCK,
     /** The call that {@code @WithLock} makes. */
-    METHOD;
+    METHOD,
+    /** The work does not ask, and ends before the holder. A second member asks instead. */
+    UNASKED_FIRST,
+    /** The same, but the work ends after the holder. */
+    UNASKED_LAST;
+
+    boolean asks() {
+        return this != UNASKED_FIRST && this != UNASKED_LAST;
+    }
 
     boolean isCall() {
-        return this != STEP && this != POLICY;
+        return this == USE || this == LOCK || this == METHOD;
     }
 
     /** Runs the work under the lock, or throws. */

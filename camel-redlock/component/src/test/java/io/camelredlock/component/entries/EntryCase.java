@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.entries;
 
+import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.entries.Leaving.Kin;
 import io.camelredlock.component.entries.Leaving.Wait;
+import io.camelredlock.core.LockTakenException;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** One cell of the referee's matrix. */
@@ -19,6 +22,12 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
     }
 
     private boolean exists() {
+        if (entering == Entering.UNASKED_LAST) {
+            // Other work is not protected after its holder has ended.
+            return holding.name().contains("STEP")
+                    && leaving.name()
+                            .matches("SEDA|SEDA_TO_SEDA|SEDA_FROM_ON_EXCEPTION|TEMPLATE_QUEUES_EXCHANGE|RESEQUENCE");
+        }
         if (leaving == Leaving.AGGREGATE_IN_CALLER && !entering.isCall()) {
             return false; // The holder goes on as soon as a step frees its thread, which makes this AGGREGATE_BY_SIZE.
         }
@@ -39,7 +48,7 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
         boolean onlyFirst = holding == Holding.KEPT
                 && entering == Entering.STEP
                 && leaving.name().matches("TOPIC|SHARED_RECIPIENTS|TEMPLATE_SENDS_COPIES|SHARED_PARALLEL.*");
-        return isKeptOut() ? 0 : onlyFirst ? 1 : leaving.entrants;
+        return entering.asks() && isKeptOut() ? 0 : onlyFirst ? 1 : leaving.entrants;
     }
 
     /** Whether the manual says that the entrant waits in vain or is refused: the table "Who enters a held lock". */
@@ -59,6 +68,30 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
             case DISTANT -> holding != Holding.MANUAL && holding != Holding.KEPT;
             case STRANGER -> holding != Holding.KEPT || leaving.wait != Wait.ON_SAME_THREAD;
         };
+    }
+
+    /** An exchange that ends on another thread has left its caller's transaction. Its lock ends early, and the log warns. */
+    boolean lastsUntilCommit() {
+        return holding == Holding.KEPT
+                || !leaving.name().matches("THREADS|ASYNC_DELAY|.*(PARALLEL|LATE)_.*(SPLIT|MULTICAST|RECIPIENTS)");
+    }
+
+    /** Whether this is the exception with which the manual keeps the entrant out. */
+    boolean isRefusal(Exception thrown) {
+        return switch (entering) {
+            case STEP, POLICY ->
+                failsAtOnce()
+                        ? thrown instanceof IllegalArgumentException
+                                && thrown.toString().contains("waits for this copy")
+                        : thrown instanceof LockNotAcquiredException;
+            case USE, LOCK -> thrown instanceof TimeoutException;
+            case METHOD -> thrown instanceof LockTakenException;
+            case UNASKED_FIRST, UNASKED_LAST -> false;
+        };
+    }
+
+    private boolean failsAtOnce() {
+        return leaving.kin == Kin.CHILD && !holding.isOfThread();
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.entries.Trial.Defect;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Lease;
@@ -34,13 +35,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.transaction.TransactionStatus;
 
 /**
  * Proves the rule for entering a held lock, on one Redis with default options. It crosses every way to hold, to leave and to enter.
  * A case must end with no overlap, no lost update, a free lock, and exactly the waits and refusals that the manual lists.
  *
- * <p>{@code -Dredlock.long=true} runs all cases, and {@code -Dentries.only='POLICY-SEDA-.*'} those that match.
+ * <p>If the work does not ask for the lock, a second member does, and must not get it before the protected work has ended.
+ *
+ * <p>{@code -Dentries.sample=200} runs only so many cases, and {@code -Dentries.only='POLICY-SEDA-.*'} those that match.
  */
 @Tag("slow")
 @Tag("entries")
@@ -50,7 +53,8 @@ final class EntryRefereeIT {
     static final int AT_ONCE = 40;
     static final String THREADS = "threads";
 
-    private static final int SAMPLE = 200;
+    private static final int SAMPLE = Integer.getInteger("entries.sample", Integer.MAX_VALUE);
+    private static final int REPLAYS = 2;
     private static final String NAME = "${header.name}";
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -61,11 +65,13 @@ final class EntryRefereeIT {
 
     private RedisNodes redis;
     private LockContext locks;
+    private LockContext secondMember;
     private ProducerTemplate template;
 
     @BeforeEach
     void start() throws Exception {
         redis = RedisNodes.start(1);
+        secondMember = new LockContext(redis).start(TestRoutes.of(r -> {}));
         locks = new LockContext(redis);
         locks.context.getRegistry().bind(THREADS, threads);
         locks.context.getRegistry().bind("required", new SpringTransactionPolicy(manager));
@@ -82,6 +88,7 @@ final class EntryRefereeIT {
     void stop() {
         referees.shutdownNow();
         locks.close();
+        secondMember.close();
         threads.shutdownNow();
         redis.close();
     }
@@ -95,27 +102,63 @@ final class EntryRefereeIT {
                         .filter(cell -> cell.toString().matches(only))
                         .toList();
         assertThat(cases).isNotEmpty();
-        return Samples.shuffled(cases).stream().map(this::begin).toList().stream();
+        return Stream.concat(Samples.shuffled(cases).stream().map(this::begin).toList().stream(), controls());
+    }
+
+    /** Cases that are broken on purpose, and that the referee must therefore fail. */
+    private Stream<DynamicTest> controls() {
+        Defect unlocked = Defect.HOLDER_LOCKS_ANOTHER_NAME;
+        return Stream.of(
+                control(Leaving.SEDA, Entering.USE, unlocked, "overlap"),
+                control(Leaving.SEDA, Entering.STEP, unlocked, "lost update"),
+                control(Leaving.SPLIT, Entering.STEP, unlocked, "an entry that the manual rules out"),
+                control(Leaving.SEDA, Entering.UNASKED_FIRST, unlocked, "the second member came too early"),
+                control(
+                        Leaving.DIRECT,
+                        Entering.USE,
+                        Defect.ENTRANT_CRASHES,
+                        "a wait or refusal that the manual does not list"),
+                control(Leaving.SPLIT, Entering.STEP, Defect.ENTRANT_CRASHES, "an exception that is no refusal"));
+    }
+
+    private DynamicTest control(Leaving leaving, Entering entering, Defect defect, String fault) {
+        return dynamicTest(
+                "control: " + fault,
+                () -> assertThat(judge(new EntryCase(Holding.STEP, leaving, entering), defect))
+                        .anyMatch(found -> found.startsWith(fault)));
     }
 
     private DynamicTest begin(EntryCase cell) {
-        Future<List<String>> faults = referees.submit(() -> judge(cell));
+        Future<List<String>> faults = referees.submit(() -> judge(cell, Defect.NONE));
         return dynamicTest(
                 cell.toString(),
                 () -> assertThat(faults.get()).as(cell.toString()).isEmpty());
     }
 
-    private List<String> judge(EntryCase cell) throws Exception {
+    private List<String> judge(EntryCase cell, Defect defect) throws Exception {
+        Trial trial = play(cell, defect);
+        for (int replay = 0; replay < REPLAYS && trial.lacksOnlyAnswers(); replay++) {
+            trial = play(cell, defect);
+        }
+        return trial.faults;
+    }
+
+    private Trial play(EntryCase cell, Defect defect) throws Exception {
         Trial trial;
         do {
-            trial = new Trial(cell);
+            trial = new Trial(cell, defect);
             hold(trial);
+            trial.endHolder();
         } while (trial.hasMissedStart());
         trial.awaitEntrants();
-        Optional.ofNullable(tokens.remove(trial)).ifPresent(Lease::release);
+        Optional.ofNullable(tokens.remove(trial)).ifPresent(Lease::close);
+        if (!cell.entering().asks()) {
+            trial.awaitSecondMember();
+        }
         engine().acquire(engine().request(trial.name).timeout(PATIENCE))
-                .ifPresentOrElse(Lease::release, fault(trial, "the lock stays held"));
-        return trial.verdict();
+                .ifPresentOrElse(Lease::close, fault(trial, "the lock stays held"));
+        trial.addVerdict();
+        return trial;
     }
 
     private static Runnable fault(Trial trial, String text) {
@@ -127,7 +170,8 @@ final class EntryRefereeIT {
         if (holding.isOfThread()) {
             Entering.valueOf(holding.name()).call(engine(), trial.name, PATIENCE, () -> send("direct:held", trial));
         } else if (holding.isInCallersTransaction()) {
-            new TransactionTemplate(manager).executeWithoutResult(transaction -> {
+            TransactionStatus transaction = manager.getTransaction(null);
+            try {
                 if (holding == Holding.KEPT) {
                     send("direct:keep", trial);
                 }
@@ -136,7 +180,10 @@ final class EntryRefereeIT {
                                 ? "direct:held"
                                 : "direct:hold-" + holding.name().split("_", 2)[0],
                         trial);
-            });
+                trial.beforeCommit();
+            } finally {
+                manager.commit(transaction);
+            }
         } else {
             send("direct:hold-" + holding, trial);
         }
@@ -145,7 +192,7 @@ final class EntryRefereeIT {
     private Exchange send(String uri, Trial trial) {
         Exchange sent = template.send(uri, exchange -> {
             exchange.getMessage().setHeader(Trial.HEADER, trial);
-            exchange.getMessage().setHeader("name", trial.name);
+            exchange.getMessage().setHeader("name", trial.nameOfHolder());
         });
         if (sent.isFailed()) {
             trial.faults.add("the holder has failed: " + sent.getException());
@@ -171,10 +218,20 @@ final class EntryRefereeIT {
                 .to("direct:held");
         r.from("direct:keep").policy(policy(PATIENCE)).process(exchange -> {});
         r.from("direct:held")
+                .process(exchange -> askOnSecondMember(Trial.of(exchange)))
                 .process(e -> e.getMessage().setHeader("way", Trial.of(e).cell.leaving()))
                 .toD("direct:leave-${header.way}")
                 .to("direct:go-on");
         r.from("direct:go-on").process(exchange -> Trial.of(exchange).goOn());
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The trial notices if the work does not run.
+    private void askOnSecondMember(Trial trial) {
+        if (!trial.cell.entering().asks()) {
+            Redlock engine = secondMember.component().redlock();
+            threads.submit(() -> engine.use(
+                    engine.request(trial.name).timeout(PATIENCE), (lease, signal) -> trial.workOnSecondMember()));
+        }
     }
 
     private void entrants(RouteBuilder r) {
@@ -196,6 +253,10 @@ final class EntryRefereeIT {
                     .policy(policy(timeout))
                     .process(exchange -> Trial.of(exchange).work());
         }
+        r.from("direct:enter-unasked").process(exchange -> Trial.of(exchange).workUnasked());
+        r.from("direct:enter-crash")
+                .errorHandler(r.noErrorHandler())
+                .throwException(new IllegalArgumentException("on purpose"));
         r.from("direct:enter-call").errorHandler(r.noErrorHandler()).process(exchange -> {
             Trial trial = Trial.of(exchange);
             trial.cell.entering().call(engine(), trial.name, trial.timeout(), trial::work);
@@ -205,7 +266,8 @@ final class EntryRefereeIT {
     private void arrive(Exchange exchange) throws InterruptedException {
         Trial trial = Trial.of(exchange);
         Entering way = trial.cell.entering();
-        exchange.getMessage().setHeader("entrance", way.isCall() ? "call" : way.name() + trial.timeout());
+        String entrance = way.isCall() ? "call" : way.asks() ? way.name() + trial.timeout() : "unasked";
+        exchange.getMessage().setHeader("entrance", trial.defect == Defect.ENTRANT_CRASHES ? "crash" : entrance);
         exchange.getMessage().setHeader("name", trial.name);
         trial.arrive();
     }

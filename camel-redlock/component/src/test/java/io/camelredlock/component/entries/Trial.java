@@ -3,6 +3,7 @@ package io.camelredlock.component.entries;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 
+import io.camelredlock.core.QuorumUnreachableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -25,7 +26,15 @@ final class Trial {
 
     private static final Duration LINGER = Duration.ofMillis(200);
 
+    /** What a control breaks on purpose. */
+    enum Defect {
+        NONE,
+        HOLDER_LOCKS_ANOTHER_NAME,
+        ENTRANT_CRASHES
+    }
+
     final EntryCase cell;
+    final Defect defect;
     final String name = UUID.randomUUID().toString();
     final List<String> faults = new CopyOnWriteArrayList<>();
 
@@ -33,21 +42,30 @@ final class Trial {
     private final AtomicInteger changes = new AtomicInteger();
     private final AtomicInteger entered = new AtomicInteger();
     private final AtomicInteger arrived = new AtomicInteger();
+    private final AtomicInteger unanswered = new AtomicInteger();
     private final List<String> refusals = new CopyOnWriteArrayList<>();
     private final CountDownLatch met = new CountDownLatch(1);
     private final CountDownLatch holderWentOn = new CountDownLatch(1);
     private final CountDownLatch asked = new CountDownLatch(1);
+    private final CountDownLatch holderEnded = new CountDownLatch(1);
+    private final CountDownLatch secondMemberLeft = new CountDownLatch(1);
     private final CountDownLatch left;
+    private volatile int changesBeforeSecondMember;
     private volatile int counter;
     private volatile boolean missedStart;
 
-    Trial(EntryCase cell) {
+    Trial(EntryCase cell, Defect defect) {
+        this.defect = defect;
         this.cell = cell;
         this.left = new CountDownLatch(cell.leaving().entrants);
     }
 
     static Trial of(Exchange exchange) {
         return exchange.getMessage().getHeader(HEADER, Trial.class);
+    }
+
+    String nameOfHolder() {
+        return defect == Defect.HOLDER_LOCKS_ANOTHER_NAME ? "not-" + name : name;
     }
 
     Duration timeout() {
@@ -62,11 +80,49 @@ final class Trial {
         missedStart = cell.leaving().wait == Leaving.Wait.UNTIL_TIMEOUT && arrived.get() < cell.leaving().entrants;
         change(() -> {
             holderWentOn.countDown();
-            if (!cell.leaving().isAwaited() && !missedStart) {
+            if (cell.entering() == Entering.UNASKED_FIRST && !missedStart) {
+                await(left, "the work has not ended");
+                linger();
+            } else if (!cell.leaving().isAwaited() && !missedStart) {
                 await(asked, "no entrant has asked");
                 linger();
             }
         });
+    }
+
+    /** The work of the caller's transaction after the route has returned. An entrant may run beside it, but no other member. */
+    void beforeCommit() throws InterruptedException {
+        if (!cell.entering().asks() && cell.lastsUntilCommit()) {
+            change(this::linger);
+        }
+    }
+
+    void endHolder() {
+        holderEnded.countDown();
+    }
+
+    /** Such work may run beside the holder, so it leaves the counter alone until that has ended. */
+    void workUnasked() throws InterruptedException {
+        entered.incrementAndGet();
+        if (cell.entering() == Entering.UNASKED_LAST) {
+            await(holderEnded, "the holder has not ended");
+            change(this::linger);
+        }
+    }
+
+    /** The work of the second member, which must come after all other changes. */
+    boolean workOnSecondMember() throws InterruptedException {
+        changesBeforeSecondMember = changes.get();
+        change(defect == Defect.NONE ? () -> {} : this::linger);
+        secondMemberLeft.countDown();
+        return true;
+    }
+
+    void awaitSecondMember() throws InterruptedException {
+        await(secondMemberLeft, "the second member has not got the lock");
+        if (changesBeforeSecondMember != changes.get() - 1) {
+            faults.add("the second member came too early");
+        }
     }
 
     /** Whether the machine was so slow that the time-out came before an entrant began. Camel may then drop it. */
@@ -94,6 +150,15 @@ final class Trial {
 
     void refused(Exception why) {
         refusals.add(why.toString());
+        if (!cell.isRefusal(why)) {
+            unanswered.addAndGet(why instanceof QuorumUnreachableException ? 1 : 0);
+            faults.add("an exception that is no refusal: " + why);
+        }
+    }
+
+    /** Whether the only fault is that a busy machine has kept Redis from answering within an entrant's short timeout. */
+    boolean lacksOnlyAnswers() {
+        return !faults.isEmpty() && faults.size() == unanswered.get();
     }
 
     void leave() {
@@ -106,7 +171,7 @@ final class Trial {
         }
     }
 
-    List<String> verdict() {
+    void addVerdict() {
         if (met.getCount() == 0) {
             faults.add("overlap");
         }
@@ -119,7 +184,6 @@ final class Trial {
         if (entered.get() < cell.entries()) {
             faults.add("a wait or refusal that the manual does not list: " + refusals);
         }
-        return faults;
     }
 
     private interface Pause {
@@ -141,7 +205,8 @@ final class Trial {
     }
 
     private void linger() throws InterruptedException {
-        boolean unused = met.await(LINGER.toMillis(), TimeUnit.MILLISECONDS);
+        boolean unused = met.await(
+                (defect == Defect.HOLDER_LOCKS_ANOTHER_NAME ? PATIENCE : LINGER).toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void await(CountDownLatch event, String otherwise) throws InterruptedException {
