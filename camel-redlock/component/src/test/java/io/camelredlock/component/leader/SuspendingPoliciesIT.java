@@ -119,7 +119,11 @@ final class SuspendingPoliciesIT extends TwoMembers {
                         .waitDurationInOpenState(1)
                         .end()
                         .process(journal.step("tried"))
-                        .validate(exchange -> journal.count("tried") > 1)
+                        .process(exchange -> {
+                            if (journal.count("tried") == 1) {
+                                throw new IllegalStateException("the first call fails");
+                            }
+                        })
                         .process(journal.step("worked"))
                         .onFallback()
                         .process(journal.step("spared"))))
