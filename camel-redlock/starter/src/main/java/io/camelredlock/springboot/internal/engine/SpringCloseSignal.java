@@ -50,6 +50,12 @@ public final class SpringCloseSignal
         }
     }
 
+    /** On the executor of asynchronous events, this listener could run after Camel has stopped and closed its engines. */
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
+    }
+
     /** The engines wait for their last calls and close on this thread. */
     @Override
     public void destroy() {
