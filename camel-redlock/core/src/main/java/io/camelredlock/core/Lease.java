@@ -41,7 +41,8 @@ public interface Lease extends AutoCloseable {
 
     /**
      * Returns whether the lease is held and its deadline has not passed. For a {@link Work}, it also turns false once the
-     * application stops and the work has gone on asking for one ttl, so that a loop ends.
+     * application stops and the work has gone on asking for one ttl, so that a loop ends. A loop over a lease from
+     * {@link Redlock#acquire} ends in the same way when Spring closes, but only after the whole shutdown timeout.
      */
     boolean isValid();
 

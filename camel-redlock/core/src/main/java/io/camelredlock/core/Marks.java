@@ -198,8 +198,9 @@ public final class Marks {
      */
     public boolean keepWriting(String key, long number, Lease lease) {
         requireNotNegative(number);
-        CompletableFuture<?> end = retries.pending().add(rounds, names.mark(key), number, lease::isValid);
-        if (!(CallScopedLease.unwrap(lease) instanceof HeldLease held) || !held.isValid()) {
+        Lease own = CallScopedLease.unwrap(lease);
+        CompletableFuture<?> end = retries.pending().add(rounds, names.mark(key), number, own::isValid);
+        if (!(own instanceof HeldLease held) || !held.isValid()) {
             return false;
         }
         CompletableFuture<?> kept = end.copy();

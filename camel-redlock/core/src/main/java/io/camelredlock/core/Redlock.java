@@ -170,7 +170,7 @@ public final class Redlock implements AutoCloseable {
      * @throws IllegalArgumentException if the string is damaged or comes from an engine on other nodes
      */
     public Lease adopt(String handover, UnaryOperator<LeaseRequest> as) {
-        return Waiting.on(adoption(handover, as));
+        return threadHolds.watchForLoop(Waiting.on(adoption(handover, as)));
     }
 
     /** Asynchronous {@link #adopt(String, UnaryOperator)}. An invalid string throws at once. */

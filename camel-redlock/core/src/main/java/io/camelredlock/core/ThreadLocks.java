@@ -120,6 +120,21 @@ public interface ThreadLocks {
     Entry track(Lease lease);
 
     /**
+     * Returns an equal lease to which {@link #endLoopsAfter} applies. The blocking methods that acquire or adopt a lock or permit
+     * return such leases already. The asynchronous ones do not, because frameworks must learn the truth from theirs.
+     */
+    default Lease watchForLoop(Lease lease) {
+        return lease;
+    }
+
+    /**
+     * Lets {@link Lease#isValid} of the {@linkplain #watchForLoop watched} leases turn false after this time, for work that has kept
+     * asking for one ttl or for all of this time. The engine still holds those locks, and gives the thread that asks no further one.
+     * Call it before {@link #beginStop}, with the whole timeout of the stop. It does not wait, and only the first call counts.
+     */
+    default void endLoopsAfter(Duration timeout) {}
+
+    /**
      * Begins the stop of an application that has work left, such as the queue of an executor. It fires the signals of the running
      * calls, waits for those calls until the timeout, and ends the engine's elections. A call that outlasts the timeout keeps its lease.
      *

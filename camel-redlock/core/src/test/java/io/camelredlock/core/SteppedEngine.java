@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import io.camelredlock.core.internal.hold.CallScopedLease;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.interleaving.Interleavings;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class SteppedEngine implements Node, Ticker, Scheduler {
 
     /** A lease that is held, before the threads begin. */
     HeldLease hold() {
-        return (HeldLease) redlock.tryAcquire("orders").orElseThrow();
+        return (HeldLease) CallScopedLease.unwrap(redlock.tryAcquire("orders").orElseThrow());
     }
 
     /** The commands that succeeded on the node, in order. */

@@ -83,7 +83,7 @@ public final class Permits {
     private Optional<Lease> awaitPermit(LeaseRequest request) throws InterruptedException {
         CompletableFuture<Optional<Lease>> permit = acquireAsync(request, Runnable::run);
         try {
-            return permit.get();
+            return permit.get().map(redlock.threadLocks()::watchForLoop);
         } catch (InterruptedException interrupted) {
             if (!permit.cancel(true) && !permit.isCompletedExceptionally()) {
                 permit.join().ifPresent(Lease::releaseAsync);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockClosedException;
@@ -39,6 +40,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 /** Spring lets its executors finish after Camel has stopped. Their work gets its locks, and their loops end. */
@@ -67,6 +69,14 @@ final class SpringStopIT {
             return workers;
         }
 
+        @Bean
+        @ConditionalOnProperty("async.events")
+        SimpleApplicationEventMulticaster applicationEventMulticaster(ThreadPoolTaskExecutor workers) {
+            SimpleApplicationEventMulticaster events = new SimpleApplicationEventMulticaster();
+            events.setTaskExecutor(workers);
+            return events;
+        }
+
         /** Spring would destroy this bean before the executor, because it is the later one. */
         @Bean
         @ConditionalOnProperty("own.engine")
@@ -86,9 +96,9 @@ final class SpringStopIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void queuedCallsGetTheirLocks(boolean hasOwnEngine) {
-        start("own.engine=" + hasOwnEngine);
+    @ValueSource(strings = {"own.engine=false", "own.engine=true", "async.events=true"})
+    void queuedCallsGetTheirLocks(String setting) {
+        start(setting);
         List<Future<Optional<Integer>>> calls = IntStream.range(0, 40)
                 .mapToObj(number -> executor.submit(() -> {
                     soon().until(() -> executor.getThreadPoolExecutor().isShutdown());
@@ -126,7 +136,7 @@ final class SpringStopIT {
                 }));
         assertThat(queued).succeedsWithin(PATIENCE);
         assertThat(CompletableFuture.runAsync(() -> {}, engine.callbacks())).succeedsWithin(PATIENCE);
-        soon().ignoreExceptions().until(() -> refusesNewCalls() && !stop.isDone());
+        soon().until(() -> refusesNewCalls() && !stop.isDone());
         assertThat(other.tryAcquire("order")).isEmpty();
         mayEnd.complete(null);
 
@@ -148,6 +158,27 @@ final class SpringStopIT {
 
         assertThat(loops)
                 .allSatisfy(loop -> assertThatThrownBy(loop::get).hasCauseInstanceOf(RedlockClosedException.class));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoopOverAnAcquiredLeaseEndsAfterTheWholeTimeoutAndStillHasItsLock(boolean hasOwnEngine) throws Exception {
+        start("own.engine=" + hasOwnEngine, "spring.lifecycle.timeout-per-shutdown-phase=1s");
+        Lease lease = engine.acquire(engine.request("feed").timeout(PATIENCE).autoExtend(true))
+                .orElseThrow();
+        long began = System.nanoTime();
+        Future<Duration> loop = executor.submit(() -> {
+            try (lease) {
+                soon().until(() -> !lease.isValid());
+                assertThat(other.tryAcquire("feed")).isEmpty();
+                return Duration.ofNanos(System.nanoTime() - began);
+            }
+        });
+
+        assertThat(elsewhere(this::closeSpring)).succeedsWithin(PATIENCE);
+
+        assertThat(loop.get()).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+        assertThat(other.tryAcquire("feed")).isPresent();
     }
 
     @Test
@@ -206,7 +237,7 @@ final class SpringStopIT {
         camel = spring.getBean(CamelContext.class);
         engine = spring.getBean(Redlock.class);
         executor = spring.getBean(ThreadPoolTaskExecutor.class);
-        soon().until(engine::hasQuorum);
+        soon().until(() -> camel.isStarted() && engine.hasQuorum());
     }
 
     private boolean closeSpring() {

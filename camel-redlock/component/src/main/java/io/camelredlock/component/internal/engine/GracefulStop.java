@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *       when they have returned. {@link #afterRoutes} waits for the last of them. No later step delays a hand-over.
  *   <li>{@link #close}: the signals of the locked calls fire, and the stop waits for the calls that run at that moment.
  *   <li>Spring stops its executors and destroys its beans. Their calls still get their locks, and the stop then waits for them.
+ *       A loop over a lease from {@code acquire} ends one whole timeout after step 5 began.
  *   <li>The engine closes. A lease whose call still runs is left to expire.
  * </ol>
  *
@@ -124,6 +125,7 @@ public final class GracefulStop {
     @SuppressWarnings("FutureReturnValueIgnored") // the engine logs what it cannot release
     void close(CamelEngine engine, Runnable disconnect) {
         Duration timeout = timeoutAfterRoutes();
+        Duration wholeTimeout = timeout();
         Optional<CompletableFuture<?>> laterEnd = endOfSpring().filter(end -> engine.isUsedByJavaCode());
         Runnable finish = () -> {
             awaitCalls(engine, timeout, engine.redlock().threadLocks()::drain);
@@ -133,6 +135,7 @@ public final class GracefulStop {
                 .whenUnneeded(() -> laterEnd.filter(end -> !end.isDone())
                         .ifPresentOrElse(
                                 end -> {
+                                    engine.redlock().threadLocks().endLoopsAfter(wholeTimeout);
                                     awaitCalls(engine, timeout, engine.redlock().threadLocks()::beginStop);
                                     end.whenComplete((ended, never) -> finish.run());
                                 },

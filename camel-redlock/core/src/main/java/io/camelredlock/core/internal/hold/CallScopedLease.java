@@ -13,22 +13,23 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease as the work of one call sees it. Work that loops while its lease is valid would never end, because a stopping
- * application keeps the lease until the work has ended. So {@link #isValid} and {@link #loss} report a loss one ttl after the work
- * has first called either during the stop. The lease itself goes on, and all other methods tell the truth. That includes the
- * listeners: one may only log, and the call could not know whether it had cut the work short. Thread-safe.
+ * A lease as the work of one call, or the caller of {@code acquire}, sees it. Work that loops while its lease is valid would never
+ * end, because a stopping application keeps the lease until the work has ended. So {@link #isValid} and {@link #loss} report a loss
+ * once {@link StopSignal} or {@link LeaseLoops} finds the work overdue. The lease itself goes on, and all other methods tell the truth.
+ * That includes the listeners: one may only log, and the call could not know whether it had cut the work short. Thread-safe.
  */
 public final class CallScopedLease implements LeaseView {
 
     private final Lease lease;
-    private final StopSignal signal;
+    private final Supplier<Optional<Loss>> overdue;
 
-    CallScopedLease(Lease lease, StopSignal signal) {
+    CallScopedLease(Lease lease, Supplier<Optional<Loss>> overdue) {
         this.lease = lease;
-        this.signal = signal;
+        this.overdue = overdue;
     }
 
     /** Returns the engine's own lease in place of one that a call has got, and any other as it is. */
@@ -43,12 +44,12 @@ public final class CallScopedLease implements LeaseView {
 
     @Override
     public boolean isValid() {
-        return lease.isValid() && signal.overdue().isEmpty();
+        return lease.isValid() && overdue.get().isEmpty();
     }
 
     @Override
     public Optional<Loss> loss() {
-        return lease.loss().or(signal::overdue);
+        return lease.loss().or(overdue);
     }
 
     @Override

@@ -203,7 +203,8 @@ final class LockedCallDrain {
         @Override
         public <T> T run(Work<T> work) throws Exception {
             try {
-                T result = hold.withLendersSignal(work, callbacks).run(new CallScopedLease(lease(), signal), signal);
+                T result = hold.withLendersSignal(work, callbacks)
+                        .run(new CallScopedLease(lease(), signal::overdue), signal);
                 signal.throwIfCutShort();
                 return result;
             } finally {

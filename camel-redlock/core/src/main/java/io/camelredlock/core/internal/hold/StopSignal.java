@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class StopSignal implements AbortSignal {
 
-    private static final Loss STOPPING = LossReasons.of(Loss.Reason.CLOSED, "the application is stopping");
+    static final Loss STOPPING = LossReasons.of(Loss.Reason.CLOSED, "the application is stopping");
 
     private final Lease lease;
     private final UserCallbacks callbacks;

@@ -42,6 +42,7 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
     private final AcquireResultDelivery acquisitions;
     private final LockedCallDrain entries;
     private final CallsDuringStop late;
+    private final LeaseLoops loops;
     private final Ticker ticker;
     private final Runnable endElections;
     private final Map<ThreadHold.Key, ThreadHold> holds = new ConcurrentHashMap<>();
@@ -60,6 +61,7 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
         this.ticker = ticker;
         this.endElections = endElections;
         this.late = new CallsDuringStop(acquisitions, this::waitsForWork);
+        this.loops = new LeaseLoops(ticker, late);
         this.entries = new LockedCallDrain(acquisitions.callbacks(), ticker, late);
     }
 
@@ -158,7 +160,9 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
                     return entries.enter(hold, need, loan.giveBack());
                 })
                 .orElseGet(() -> {
-                    ThreadHold hold = hold(loan.lease(), last -> loan.giveBack().run());
+                    ThreadHold hold = hold(
+                            CallScopedLease.unwrap(loan.lease()),
+                            last -> loan.giveBack().run());
                     hold.busyUntil(loan.idle());
                     hold.lentBy(loan.giveBack());
                     return entries.enter(hold, need).orElseThrow();
@@ -297,6 +301,7 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
                             () -> warnings.atRelease(lease), "The transaction around {} could not be checked", lease);
                 }
             });
+            return loops.watch(lease);
         }
         return lease;
     }
@@ -317,6 +322,16 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
             }
         });
         return entries.enter(hold, ThreadHold.Need.CALL, notePlain(lease)).orElseThrow();
+    }
+
+    @Override
+    public Lease watchForLoop(Lease lease) {
+        return loops.watch(lease);
+    }
+
+    @Override
+    public void endLoopsAfter(Duration timeout) {
+        loops.endAfter(timeout);
     }
 
     @Override

@@ -57,6 +57,7 @@ record EngineBeanStop(ConfigurableListableBeanFactory beans, Environment environ
                     .orElse(SPRINGS_DEFAULT);
             if (SpringCloseSignal.hasBegun(beans) && beans instanceof DefaultSingletonBeanRegistry singletons) {
                 long began = clock.nanos();
+                locks.endLoopsAfter(timeout);
                 locks.beginStop(timeout);
                 timeout = timeout.minusNanos(clock.nanos() - began);
                 beansToOutlast(name).forEach(singletons::destroySingleton);
