@@ -20,6 +20,7 @@ public final class Call {
     private final Command command;
     private final boolean isRenewal;
     private final boolean endsTerm;
+    private final boolean isQuiet;
     private final Consumer<Answer> recipient;
     private final AtomicReference<State> state = new AtomicReference<>(State.QUEUED);
 
@@ -34,9 +35,15 @@ public final class Call {
 
     /** Creates a call that may be a {@linkplain #isRenewal renewal}, or {@linkplain #endsTerm end a term}. */
     public Call(Command command, boolean isRenewal, boolean endsTerm, Consumer<Answer> recipient) {
+        this(command, isRenewal, endsTerm, false, recipient);
+    }
+
+    /** Creates a call that may also be a {@linkplain #isQuiet quiet} release. */
+    public Call(Command command, boolean isRenewal, boolean endsTerm, boolean isQuiet, Consumer<Answer> recipient) {
         this.command = command;
         this.isRenewal = isRenewal;
         this.endsTerm = endsTerm;
+        this.isQuiet = isQuiet;
         this.recipient = recipient;
     }
 
@@ -59,6 +66,14 @@ public final class Call {
      */
     public boolean endsTerm() {
         return endsTerm;
+    }
+
+    /**
+     * Returns whether this call is a release that need not notify the waiters, because the engine's next command takes the lock again
+     * (S-A8). A node can ignore this hint, and should ignore it when it repeats the release after a reconnect.
+     */
+    public boolean isQuiet() {
+        return isQuiet;
     }
 
     /** The node calls this before it writes the first byte. If it returns false, the node drops the call unanswered. */

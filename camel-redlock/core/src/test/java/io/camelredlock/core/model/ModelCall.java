@@ -28,7 +28,9 @@ final class ModelCall {
         ModelScript script = new ModelScript(
                 server.store(), command, server.nowMillis(), server.longest().toMillis(), server.records(), sender);
         Answer answer = script.run();
-        server.channels().publish(command, script, answer);
+        if (!call.isQuiet()) {
+            server.channels().publish(command, script, answer);
+        }
         if (call.endsTerm() && answer.outcome() == Outcome.OK) {
             asked.resources().forEach(server::forgetUnreleased);
         }

@@ -148,6 +148,28 @@ enum Mutant {
             "WrongClockTest#tokensGrowAfterAWrongClockAndADataLoss"),
     EARLY_TIMER_ENDS_AN_ACQUISITION(
             "AcquireLoop", "if (isEarly) {", "if (attempts < 0) {", "EarlyTimersTest#aWaiterUsesItsWholeTimeout"),
+    QUIET_RELEASE_WITHOUT_AN_ATTEMPT(
+            "Releaser",
+            "isQuiet = false;",
+            "isQuiet = true;",
+            "StreakTest#anotherMemberWakesIfTheNextInLineLeaves(false, false)"),
+    STREAK_NEVER_ENDS(
+            "Streak",
+            "start + length(heard)",
+            "start + 1_000 * length(heard)",
+            "StreakTest#aLoneCallerWaitsForOneStreak(1, 0)"),
+    STREAK_YIELDS_ONLY_ONCE(
+            "MemberRotation",
+            "releases < members",
+            "releases < 2",
+            "StreakTest#aFarMemberDoesNotStarve(1, 3, 2, 100, 180)"),
+    STREAK_USES_UP_COUNTED_ATTEMPTS(
+            "AcquireLoop",
+            "pause + Streak.LONGEST_NANOS",
+            "pause",
+            "StreakTest#aCallerWithFewAttemptsGetsIn(1, 1, 90)"),
+    NEXT_IN_LINE_COMES_TOO_LATE(
+            "AcquireLoop", "leaveLine(); //", "//", "StreakTest#aHolderThatReleasesAtOnceIsFollowedToo"),
     CALLBACK_WITHOUT_A_THREAD_DROPPED(
             "ListenerQueue",
             "timers.after(RETRY_NANOS, this::submit);",

@@ -62,7 +62,9 @@ public enum Extra {
     /** A third of the processes may not call INFO. Half of the schedules in {@code marker} have it, unless the nodes evict. */
     HIDDEN_INFO,
     /** The processes join the list of members, and verify their leases. */
-    QUESTIONS;
+    QUESTIONS,
+    /** Each process also has bursts of callers with very short holds, which pass the lock on in streaks (S-A8). */
+    BUSY_LOCK;
 
     private static final int ONE_IN = 8;
 
@@ -80,6 +82,7 @@ public enum Extra {
             ADDRESS,
             EVICTIONS,
             RIVAL_ADOPTERS,
+            BUSY_LOCK,
             HEALTHY_MAJORITY);
 
     /** Draws the extras for this seed. */

@@ -26,6 +26,8 @@ public final class Figures {
         WAITS,
         SECOND_ROUNDS,
         LATE_GRANTS,
+        /** Releases that the next attempt of the same process followed at once (S-A8). */
+        QUIET_RELEASES,
         ADOPTIONS,
         /** Adoptions that failed, because the string was late or already used. */
         REFUSED_ADOPTIONS,

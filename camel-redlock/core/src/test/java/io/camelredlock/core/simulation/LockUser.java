@@ -8,6 +8,7 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.simulation.Figures.Figure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ final class LockUser implements SimulatedClient.Work {
         if (last) {
             return;
         }
+        for (int caller = 0; world.extras().contains(Extra.BUSY_LOCK) && caller < 8; caller++) {
+            acquire(request().timeout(ttl.plusNanos(random.nextLong(7 * ttl.toNanos()))))
+                    .thenAccept(lease -> lease.ifPresent(this::holdBriefly));
+        }
         LeaseRequest next = request()
                 .timeout(random.nextInt(4) == 0 ? Duration.ZERO : ttl.multipliedBy(random.nextInt(1, 8)))
                 .autoExtend(random.nextBoolean());
@@ -64,6 +69,17 @@ final class LockUser implements SimulatedClient.Work {
                 hold(lease.get(), () -> process.later(this::begin, 500));
             }
         });
+    }
+
+    private void holdBriefly(Lease lease) {
+        world.referee().granted(Claim.of(lease), process.clock(), memberId());
+        process.later(
+                () -> {
+                    ModelNode link = process.links().get(0);
+                    int before = link.quietReleases();
+                    release(lease, () -> world.figures().add(Figure.QUIET_RELEASES, link.quietReleases() - before));
+                },
+                1);
     }
 
     private LeaseRequest request() {

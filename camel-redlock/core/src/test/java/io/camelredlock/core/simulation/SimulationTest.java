@@ -52,6 +52,7 @@ class SimulationTest {
         return switch (figure) {
             case KEY_AND_META_DELETED -> takeover == Takeover.STRICT;
             case GRANTS_WITHOUT_CAUSE_TO_WAIT -> takeover == Takeover.GUARDED;
+            case QUIET_RELEASES -> takeover != Takeover.STRICT;
             case WAITS -> takeover != Takeover.CLASSIC;
             default ->
                 !figure.needsRoutes()

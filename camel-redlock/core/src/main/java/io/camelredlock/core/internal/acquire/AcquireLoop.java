@@ -25,9 +25,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The waiters of one engine stand in a line, and each passes its subscription on to the next. That one listens before its first
  * attempt, so it misses no release, and a busy lock is idle only for the release and one attempt. It cannot know that the
- * subscription still works, so it polls until it hears from the nodes.
+ * subscription still works, so it polls until it hears from the nodes. While holds are short, a {@link Streak} sends that release and
+ * that attempt together.
  */
 public final class AcquireLoop implements ReleaseNotifications.Subscriber {
+
+    /** Where this waiter stands in line. */
+    private record Place(LocalWaitQueue queue, LocalWaitQueue.Turn turn) {}
 
     private final Timers timers;
     private final ReleaseNotifications notifications;
@@ -45,6 +49,8 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     private boolean askedForConfirmation;
     private int attempts;
     private @Nullable AttemptResult last;
+    private @Nullable Streak streak;
+    private @Nullable Place place;
 
     AcquireLoop(
             NodeGroup nodes,
@@ -70,6 +76,10 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     /** After the loop has given up, the member that the last attempt found holding a resource. */
     Optional<String> holder() {
         return Optional.ofNullable(last).map(AttemptResult::holder).filter(member -> !member.isEmpty());
+    }
+
+    long giveUpNanos() {
+        return caller.giveUpNanos();
     }
 
     LeaseRequest request() {
@@ -103,20 +113,67 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
         }
         serial.run(() -> {
             // A waiter whose time is up is left to its timer, which makes its last attempt.
-            Runnable turn = () -> serial.run(() -> {
-                if (nanosLeft() > 0) {
+            LocalWaitQueue.Turn turn = passed -> serial.run(() -> {
+                if (nanosLeft() > 0 && !result.isDone()) {
+                    streak = passed;
                     listenFirst();
-                    attempt();
+                    awaitHolder();
                 }
             });
             boolean isFirst = queue.join(request.resources(), turn);
-            FailureGuard.whenDone(result, (lease, failure) -> serial.run(() -> queue.leave(request.resources(), turn)));
+            place = new Place(queue, turn);
+            FailureGuard.whenDone(result, (lease, failure) -> serial.run(this::leaveLine));
             if (isFirst) {
                 attempt();
             } else {
                 watchTimeout();
             }
         });
+    }
+
+    private void leaveLine() {
+        Place left = place;
+        place = null;
+        if (left != null) {
+            left.queue().leave(request.resources(), left.turn(), this::streakForNext);
+        }
+    }
+
+    /** Puts the first attempt off until the holder releases, or until the streak is over. */
+    private void awaitHolder() {
+        Streak present = streak;
+        if (present != null && present.awaitRelease(request, release -> serial.run(() -> follow(present, release)))) {
+            retry.set(present.nanosLeft(), this::attempt);
+        } else {
+            attempt();
+        }
+    }
+
+    private void follow(Streak present, Runnable release) {
+        if (awaitsHolder()) {
+            attempt(present.nanosLeft() > 0 ? caller.behind(release) : caller); // The timer may be late.
+        }
+    }
+
+    /** Meanwhile, notifications tell nothing new. */
+    private boolean awaitsHolder() {
+        return streak != null && attempts == 0;
+    }
+
+    private @Nullable Streak streakForNext() {
+        if (last == null || last.lease() == null || !isForOneLock()) {
+            return null;
+        }
+        Streak next = streak == null ? new Streak(timers) : streak;
+        if (streak == null || attempts > 1) {
+            next.begin(last.lease(), plan.rotation());
+        }
+        next.add(last.lease(), last.elapsedNanos());
+        return next;
+    }
+
+    private boolean isForOneLock() {
+        return request.resources().size() == 1 && request.resources().get(0).space() == Resource.Space.LOCK;
     }
 
     /** Ends the attempts and leaves no key behind. */
@@ -156,7 +213,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
         if (request.resources().size() == 1 && request.resources().get(0).space() != Resource.Space.LEADERSHIP) {
             serial.run(() -> {
                 long pause = plan.afterTaken(node, grant);
-                if (pause != RetryPlan.UNCHANGED) {
+                if (pause != RetryPlan.UNCHANGED && !awaitsHolder()) {
                     retry.cancel();
                     retryWithin(pause);
                 }
@@ -166,7 +223,17 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
 
     @Override
     public void watching(int node) {
-        serial.run(() -> retryWithin(plan.afterWatching(node)));
+        serial.run(() -> {
+            long pause = plan.afterWatching(node);
+            retryWithin(pause != RetryPlan.UNCHANGED && savesAttempts() ? pause + Streak.LONGEST_NANOS : pause);
+        });
+    }
+
+    /** A caller that counts its attempts keeps them for the end of another member's streak, if it has the time. */
+    private boolean savesAttempts() {
+        return request.retryCount() != RedlockOptions.UNLIMITED
+                && isForOneLock()
+                && nanosLeft() > 10 * Streak.LONGEST_NANOS;
     }
 
     @Override
@@ -175,6 +242,10 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     }
 
     private void attempt() {
+        attempt(caller);
+    }
+
+    private void attempt(AcquireContext context) {
         if (result.isDone() || attempting) {
             return;
         }
@@ -184,7 +255,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
         retry.cancel();
         running.started();
         FailureGuard.whenDone(
-                attempt.apply(caller),
+                attempt.apply(context),
                 (outcome, failure) -> serial.run(() -> {
                     if (failure == null) {
                         attempted(outcome);
@@ -205,6 +276,9 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
         } else {
             watchTimeout();
             subscribe();
+            if (streak != null && attempts == 1 && streak.hasPassedLock()) {
+                plan.rotation().afterStreak();
+            }
             retryWithin(plan.afterAttempt(outcome));
         }
     }
@@ -232,7 +306,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     }
 
     private void retryWithin(long pauseNanos) {
-        if (pauseNanos == RetryPlan.UNCHANGED || attempting || result.isDone()) {
+        if (pauseNanos == RetryPlan.UNCHANGED || attempting || awaitsHolder() || result.isDone()) {
             return;
         }
         if (pauseNanos == 0) {
@@ -275,6 +349,13 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     private void finish(@Nullable HeldLease lease, @Nullable Throwable failure) {
         retry.cancel();
         timeout.cancel();
+        if (streak != null && !result.isDone()) {
+            streak.stopWaiting();
+            // The last waiter stays, so that one that its caller starts can take the subscription over.
+            if (lease != null && place != null && place.queue().hasSeveralWaiters(request.resources())) {
+                leaveLine(); // A quick caller would otherwise release before the next in line waits for that.
+            }
+        }
         boolean isDelivered =
                 failure == null ? result.complete(Optional.ofNullable(lease)) : result.completeExceptionally(failure);
         if (!isDelivered && lease != null) {

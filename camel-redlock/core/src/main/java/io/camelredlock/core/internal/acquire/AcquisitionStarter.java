@@ -14,6 +14,7 @@ import io.camelredlock.core.internal.roll.RollCallSender;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.time.ResettableTimer;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -186,7 +187,10 @@ public final class AcquisitionStarter {
     /** Cancels all acquisitions and releases all leases, including those that running attempts still win. */
     public CompletableFuture<Void> close() {
         closed = true;
-        loops.forEach(AcquireLoop::cancel);
+        // The order is fixed, so that a simulation can replay it.
+        loops.stream()
+                .sorted(Comparator.comparingLong(AcquireLoop::giveUpNanos))
+                .forEach(AcquireLoop::cancel);
         CompletableFuture<Void> running = attempts.idle();
         return CompletableFuture.allOf(leases.close(), running.thenCompose(ended -> leases.close()));
     }

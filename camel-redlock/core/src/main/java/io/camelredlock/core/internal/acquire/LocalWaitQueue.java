@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queues the callers of one engine that wait for the same resources. Only the first asks the nodes, so many waiters cost Redis no
@@ -16,16 +18,23 @@ import java.util.Set;
  */
 final class LocalWaitQueue {
 
+    /** What a waiter does when it has become the first. */
+    interface Turn {
+
+        /** There is a streak if the waiter before it has won a single lock. */
+        void begin(@Nullable Streak streak);
+    }
+
     /**
      * A waiter may end within its turn, for example because the engine is closed, and so give the next one its turn. The executor runs
      * such turns in a loop; nested calls would overflow the stack.
      */
-    private record Line(Set<Runnable> waiters, InlineSerialExecutor turns) {}
+    private record Line(Set<Turn> waiters, InlineSerialExecutor turns) {}
 
     private final Map<List<Resource>, Line> lines = new HashMap<>();
 
     /** Returns whether the waiter is the first. If not, {@code turn} runs when it has become the first. */
-    boolean join(List<Resource> resources, Runnable turn) {
+    boolean join(List<Resource> resources, Turn turn) {
         synchronized (lines) {
             Line line = lines.computeIfAbsent(
                     resources, key -> new Line(new LinkedHashSet<>(2), new InlineSerialExecutor()));
@@ -34,7 +43,15 @@ final class LocalWaitQueue {
         }
     }
 
-    void leave(List<Resource> resources, Runnable turn) {
+    boolean hasSeveralWaiters(List<Resource> resources) {
+        synchronized (lines) {
+            Line line = lines.get(resources);
+            return line != null && line.waiters().size() > 1;
+        }
+    }
+
+    /** Asks for the streak only if a further waiter gets its turn, so that a lock without waiters pays nothing for it. */
+    void leave(List<Resource> resources, Turn turn, Supplier<@Nullable Streak> streak) {
         Line line;
         Runnable next = null;
         synchronized (lines) {
@@ -46,7 +63,8 @@ final class LocalWaitQueue {
             boolean wasFirst = line.waiters().iterator().next() == turn;
             line.waiters().remove(turn);
             if (wasFirst) {
-                next = line.waiters().iterator().next();
+                Turn first = line.waiters().iterator().next();
+                next = () -> first.begin(streak.get());
             }
         }
         if (next != null) {

@@ -284,6 +284,11 @@ public final class HeldLease implements Lease {
         return callbacks.deliver(giveBack(), on, release -> {});
     }
 
+    /** Names the waiter that may follow the release, or nobody. It hears nothing of a release that has begun already. */
+    public void followWith(@Nullable NextInLine waiter) {
+        releaser.followWith(waiter);
+    }
+
     /** Releases, and completes on a thread of the engine. */
     public CompletableFuture<Release> giveBack() {
         CompletableFuture<?> event = keptUntil;

@@ -125,6 +125,11 @@ public final class LeaseState {
         return isTerm;
     }
 
+    /** When the holder got the lease. */
+    public long startNanos() {
+        return startNanos;
+    }
+
     public Duration age() {
         return Duration.ofNanos(Math.max(0, timers.nowNotAhead() - startNanos));
     }

@@ -18,6 +18,7 @@ import io.camelredlock.core.internal.round.Votes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,8 @@ final class Releaser implements Round.Handler {
     private final InFlightCounter running;
     private final List<CompletableFuture<Release>> waiting = new ArrayList<>(1);
 
+    private volatile @Nullable NextInLine next;
+    private boolean isQuiet;
     private boolean released;
     private boolean failedBefore;
 
@@ -55,6 +58,11 @@ final class Releaser implements Round.Handler {
         return result;
     }
 
+    /** Any thread may call it. */
+    void followWith(@Nullable NextInLine waiter) {
+        next = waiter;
+    }
+
     /** Fails the running release after a step threw. Its callers may retry. */
     void fail(Throwable failure) {
         List<CompletableFuture<Release>> callers = List.copyOf(waiting);
@@ -73,8 +81,40 @@ final class Releaser implements Round.Handler {
         }
         waiting.add(result);
         if (waiting.size() == 1) {
-            new Round(nodes, lease.serial(), this).startNow(nodes.timeout(), this::command);
+            isQuiet = false;
+            NextInLine waiter = next;
+            if (waiter == null) {
+                send();
+            } else {
+                sendAheadOf(waiter);
+            }
         }
+    }
+
+    /** Releases quietly only if the attempt follows within this call. Otherwise the other members could sleep beside a free lock. */
+    private void sendAheadOf(NextInLine waiter) {
+        AtomicReference<@Nullable Thread> sender = new AtomicReference<>(Thread.currentThread());
+        try {
+            waiter.follow(() -> {
+                if (sender.compareAndSet(Thread.currentThread(), null)) {
+                    isQuiet = true;
+                    send();
+                }
+            });
+        } finally {
+            if (sender.getAndSet(null) != null) {
+                send();
+            }
+        }
+    }
+
+    private void send() {
+        new Round(nodes, lease.serial(), this).startNow(nodes.timeout(), this::command);
+    }
+
+    @Override
+    public boolean isQuiet() {
+        return isQuiet;
     }
 
     private @Nullable Command command(int node) {

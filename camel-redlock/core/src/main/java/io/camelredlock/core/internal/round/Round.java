@@ -49,6 +49,11 @@ public final class Round {
             return false;
         }
 
+        /** Whether the round is a release that need not notify the waiters. */
+        default boolean isQuiet() {
+            return false;
+        }
+
         /** Lets the owner replace a vote before it counts. */
         default Vote judged(int node, Vote vote) {
             return vote;
@@ -161,10 +166,11 @@ public final class Round {
                 asked.set(node);
                 verb = command.verb();
                 int voter = node;
-                calls[node] = new Call(command, handler.isRenewal(node), handler.endsTerm(node), answer -> {
-                    nodes.observe(voter, answer.evidence());
-                    run(() -> answered(voter, command, answer));
-                });
+                calls[node] = new Call(
+                        command, handler.isRenewal(node), handler.endsTerm(node), handler.isQuiet(), answer -> {
+                            nodes.observe(voter, answer.evidence());
+                            run(() -> answered(voter, command, answer));
+                        });
             }
         }
         votes = Votes.awaited(calls.length, asked);

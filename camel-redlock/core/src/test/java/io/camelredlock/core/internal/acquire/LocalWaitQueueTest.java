@@ -18,16 +18,16 @@ class LocalWaitQueueTest {
     void waitersThatEndWithinTheirTurnsDoNotOverflowTheStack() {
         LocalWaitQueue queue = new LocalWaitQueue();
         List<Resource> orders = List.of(Resource.lock("orders"));
-        List<Runnable> turns = new ArrayList<>();
+        List<LocalWaitQueue.Turn> turns = new ArrayList<>();
         List<Integer> served = new ArrayList<>();
         IntStream.range(0, CROWD)
-                .forEach(number -> turns.add(() -> {
+                .forEach(number -> turns.add(streak -> {
                     served.add(number);
-                    queue.leave(orders, turns.get(number));
+                    queue.leave(orders, turns.get(number), () -> null);
                 }));
         turns.forEach(turn -> queue.join(orders, turn));
 
-        turns.get(0).run();
+        turns.get(0).begin(null);
 
         assertThat(served).hasSize(CROWD).isSorted();
     }

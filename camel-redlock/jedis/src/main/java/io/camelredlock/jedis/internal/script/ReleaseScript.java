@@ -8,7 +8,7 @@ import io.camelredlock.core.Verb;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Deletes the keys of a lease, or those of a failed attempt, for which it notifies nobody. */
+/** Deletes the keys of a lease, or those of a failed attempt. It notifies nobody of the latter, nor of a quiet release. */
 final class ReleaseScript extends VerbScript {
 
     /**
@@ -24,7 +24,9 @@ final class ReleaseScript extends VerbScript {
     @Override
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
         List<Object> arguments = new ArrayList<>(List.of(
-                flag(engine.notifications() && calls.get(0).command().verb() == Verb.RELEASE),
+                flag(engine.notifications()
+                        && calls.get(0).command().verb() == Verb.RELEASE
+                        && !calls.get(0).isQuiet()),
                 flag(calls.get(0).endsTerm())));
         long keepMillis =
                 Math.max(SHORTEST_KEEP_MILLIS, 3 * engine.longestMaxTtl().toMillis());

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.acquire;
+
+/**
+ * What one waiter learns from the releases that it hears: how many members want the lock, how long they keep it, and whose turn it is.
+ * After a {@link Streak}, a member leaves one release to each other member, and tries at once at the next. If it yielded only once, two
+ * near members would starve a far one. Confined to the serial executor of the waiter.
+ */
+final class MemberRotation {
+
+    private boolean followsStreak;
+    private int releases;
+    private int members;
+    private long lastReleaseNanos;
+    private long shortestTurnNanos = Streak.LONGEST_NANOS;
+
+    /** The next release ends a streak of this member. */
+    void afterStreak() {
+        followsStreak = true;
+    }
+
+    /** A quorum has announced a release to so many members. */
+    void released(int notified, long nowNanos) {
+        if (releases > 0) {
+            shortestTurnNanos = Math.min(shortestTurnNanos, nowNanos - lastReleaseNanos);
+        }
+        releases++;
+        members = notified;
+        lastReleaseNanos = nowNanos;
+    }
+
+    boolean isTurnOfOthers() {
+        return followsStreak && releases < members;
+    }
+
+    boolean isOwnTurn() {
+        return followsStreak && releases == members;
+    }
+
+    /** How many members heard the last release, including this one; 0 if this waiter has heard none. */
+    int members() {
+        return members;
+    }
+
+    /** The shortest time between two releases, or the longest streak if that is less. */
+    long shortestTurnNanos() {
+        return shortestTurnNanos;
+    }
+}

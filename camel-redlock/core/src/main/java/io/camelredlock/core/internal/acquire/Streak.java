@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.internal.acquire;
+
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.internal.concurrent.FailureGuard;
+import io.camelredlock.core.internal.lease.HeldLease;
+import io.camelredlock.core.internal.lease.NextInLine;
+import io.camelredlock.core.internal.time.Timers;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds of one lock that the callers of one engine pass among themselves, with one round trip each (S-A8).
+ *
+ * <p>A caller that wins the lock gives the streak to the next in line. That one makes no attempt, which would have to fail, but
+ * {@linkplain #awaitRelease waits for the release}. The releasing thread then sends both: a release that notifies nobody, and the
+ * attempt. So other members use up no attempts on a lock that is not free for them. When one more hold no longer fits into the streak,
+ * the next in line makes an ordinary attempt, the release notifies all, and {@link MemberRotation} lets the other members go first. The next
+ * lock that this engine wins against them begins the streak anew.
+ *
+ * <p>A streak decides only when commands are sent. The nodes grant each lease as any other. It is confined to the first waiter of its
+ * line, except that the thread that ends a lease records the length of the hold.
+ */
+final class Streak {
+
+    /** The length of a streak. A longer one gains little, and each hold of a far member would wait for it. */
+    static final long LONGEST_NANOS = 7_000_000;
+
+    /** The length of the streaks of all other members together, for which a caller may have to wait. */
+    private static final long ROUND_NANOS = 10_000_000;
+
+    /** The time without streaks after a member has left its turn unused, as a frozen one does. The lock stands idle in such a turn. */
+    private static final long PAUSE_NANOS = 250_000_000;
+
+    private final Timers timers;
+    private final AtomicLong longHoldNanos = new AtomicLong();
+    private @Nullable HeldLease holder;
+    private OptionalLong unusedTurnNanos = OptionalLong.empty();
+    private long endNanos;
+    private long roundTripNanos;
+    private int holds;
+
+    Streak(Timers timers) {
+        this.timers = timers;
+    }
+
+    /** Begins anew with a lock for which all could compete, given what its winner has heard. */
+    void begin(HeldLease first, MemberRotation heard) {
+        long start = first.state().startNanos();
+        if (heard.isTurnOfOthers()) {
+            unusedTurnNanos = OptionalLong.of(start);
+        }
+        boolean isPaused = unusedTurnNanos.isPresent() && start - unusedTurnNanos.getAsLong() < PAUSE_NANOS;
+        holds = 0;
+        endNanos = isPaused ? start : start + length(heard);
+    }
+
+    private static long length(MemberRotation heard) {
+        if (heard.members() == 0) {
+            return 0; // Without notifications the members poll, and would hardly ever find the lock free.
+        }
+        long share = Math.min(LONGEST_NANOS, ROUND_NANOS / Math.max(1, heard.members() - 1));
+        // A member of an earlier release gets one hold for each streak. So streaks grow only if those of all grow.
+        return Math.min(share, heard.shortestTurnNanos() * 3 / 2);
+    }
+
+    /** Adds a hold. A long one counts for a while, because a streak would make others wait for the next long one. */
+    void add(HeldLease lease, long attemptNanos) {
+        holder = lease;
+        holds++;
+        roundTripNanos = attemptNanos;
+        lease.state()
+                .onEnd(loss -> FailureGuard.run(
+                        () -> longHoldNanos.accumulateAndGet(
+                                lease.state().age().toNanos(),
+                                (earlier, hold) -> Math.max(hold, earlier - earlier / 16)),
+                        "{} was not measured",
+                        lease));
+    }
+
+    /** For how much longer a release leaves time for one more hold. */
+    long nanosLeft() {
+        return endNanos - roundTripNanos - longHoldNanos.get() - timers.nowNotAhead();
+    }
+
+    /** Returns whether the waiter may follow the holder's release. If not, it must make its attempt now. */
+    boolean awaitRelease(LeaseRequest request, NextInLine waiter) {
+        // If this member crashes, the others sleep until the keys that they last saw expire. So the ttl must not
+        // shrink.
+        if (holder == null
+                || nanosLeft() <= 0
+                || request.ttl().compareTo(holder.state().request().ttl()) < 0) {
+            return false;
+        }
+        holder.followWith(waiter);
+        return holder.isValid();
+    }
+
+    /** Lets go of the holder, or a lease that the application keeps would keep all later ones in the heap. */
+    void stopWaiting() {
+        if (holder != null) {
+            holder.followWith(null);
+            holder = null;
+        }
+    }
+
+    boolean hasPassedLock() {
+        return holds > 1;
+    }
+}
