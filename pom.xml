@@ -88,7 +88,7 @@
     <!-- The broker of the tests must match the client that camel-kafka brings. -->
     <kafka.version>3.9.1</kafka.version>
     <hibernate.version>7.4.17.Final</hibernate.version>
-    <redisson.version>4.0.0</redisson.version>
+    <redisson.version>4.8.0</redisson.version>
 
     <!-- 2.42.0 is the last Error Prone that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>

@@ -20,10 +20,26 @@
     <dropwizard-metrics.version>4.2.39</dropwizard-metrics.version>
     <snappy.version>1.1.10.5</snappy.version>
     <postgresql.version>42.7.13</postgresql.version>
+    <spring-integration.version>7.2.0</spring-integration.version>
+    <spring.version>7.1.0</spring.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
 
     <!-- The class names of the benchmarks to run. The word "quick" shortens them. -->
     <benchmarks>all</benchmarks>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- Spring Integration needs a newer Spring than Camel brings. -->
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-framework-bom</artifactId>
+        <version>${spring.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -51,6 +67,17 @@
     <dependency>
       <groupId>org.redisson</groupId>
       <artifactId>redisson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId>
+      <artifactId>spring-integration-redis</artifactId>
+      <version>${spring-integration.version}</version>
+    </dependency>
+    <!-- Spring Boot's default driver. It runs on Redisson's Netty. -->
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>${lettuce.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * What a message costs in a Camel route with a lock, a permit or a key, beside Redisson and Camel's JDBC repository. All routes take
+ * What a message costs in a Camel route with a lock, a permit or a key, beside Redisson, Spring Integration and Camel's JDBC repository. All routes take
  * turns in one JVM. For a profiler, {@code -Droutes=REGEX} selects some of them.
  */
 final class MessageCost {
@@ -36,6 +36,7 @@ final class MessageCost {
                         GuardedRoutes.SYNCHRONOUS_LOCK,
                         GuardedRoutes.LOCK_POLICY,
                         GuardedRoutes.REDISSON_LOCK,
+                        GuardedRoutes.SPRING_LOCK,
                         GuardedRoutes.PERMIT,
                         GuardedRoutes.SYNCHRONOUS_PERMIT,
                         GuardedRoutes.REDISSON_PERMIT)
@@ -79,7 +80,12 @@ final class MessageCost {
         try (RedisNodes nodes = RedisNodes.start(1);
                 GuardedRoutes routes = new GuardedRoutes(nodes.addresses(), postgres, worked::increment);
                 Application application = new Application(nodes.addresses(), routes)) {
-            for (int turn = 0; turn < 2 * turns; turn++) {
+            for (Series series : all) {
+                if (series.threads() > 1) {
+                    send(application, series, keys(application, series, scale.warmUpLocks()));
+                }
+            }
+            for (int turn = 0; turn <= turns; turn++) {
                 for (Series series : all) {
                     List<String> keys = keys(application, series, scale.pick(500, 2_000));
                     series.turns().add(Effort.perItem(keys.size(), () -> send(application, series, keys)));
@@ -87,7 +93,7 @@ final class MessageCost {
             }
         }
         for (Series series : all) {
-            Effort warm = Effort.median(series.turns().subList(turns, 2 * turns));
+            Effort warm = Effort.median(series.turns().subList(1, 1 + turns));
             series.row().with("cpuMicros", warm.cpuMicros()).with("allocatedKb", warm.kilobytes());
         }
     }

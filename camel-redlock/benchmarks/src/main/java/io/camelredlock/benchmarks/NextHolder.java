@@ -7,7 +7,6 @@ import io.camelredlock.benchmarks.clients.RedissonRedLocks;
 import io.camelredlock.benchmarks.clients.Samples;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -30,22 +29,21 @@ final class NextHolder {
         Report report = new Report("next-holder");
         for (int count : new int[] {1, 5}) {
             try (RedisNodes nodes = RedisNodes.start(count)) {
-                compete(nodes, Scale.of(arguments).pick(10, 100), report);
+                compete(nodes, Scale.of(arguments), report);
             }
         }
         report.print();
     }
 
-    private static void compete(RedisNodes nodes, int handOvers, Report report)
-            throws IOException, InterruptedException {
+    private static void compete(RedisNodes nodes, Scale scale, Report report) throws IOException, InterruptedException {
         List<NextHolder> all = new ArrayList<>(List.of(new NextHolder(FanOut.NAME)));
         for (String name : ClientProcess.enginesAnd(RedissonRedLocks.NAME)) {
             all.add(new NextHolder(name));
         }
         all.forEach(each -> each.holderAndWaiter.forEach(
-                client -> client.connect(nodes.addresses()).race(1, Duration.ofSeconds(1))));
+                client -> client.connect(nodes.addresses()).warmUp(scale.warmUpLocks())));
         all.forEach(each -> each.holderAndWaiter.get(0).ask("lock"));
-        for (int i = 0; i < handOvers; i++) {
+        for (int i = 0; i < scale.pick(10, 100); i++) {
             for (NextHolder each : all) {
                 each.handOver();
             }

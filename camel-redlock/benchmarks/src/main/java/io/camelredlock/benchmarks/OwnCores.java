@@ -22,7 +22,8 @@ final class OwnCores {
         List<ClientProcess> clients = ClientProcess.enginesAndNodeRedlock();
         try (RedisNodes nodes = RedisNodes.start(1)) {
             for (ClientProcess client : clients) {
-                client.connect(nodes.addresses()).race(MANY, LAP.multipliedBy(scale.pick(1, 30)));
+                client.connect(nodes.addresses()).warmUp(scale.warmUpLocks());
+                client.race(MANY, LAP.multipliedBy(scale.pick(1, 30)));
                 client.ask("disconnect");
                 pin(client.pid(), 0); // after the warm-up, in which the JIT compiler needs the other core
             }

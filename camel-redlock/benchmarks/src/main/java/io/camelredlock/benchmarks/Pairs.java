@@ -76,11 +76,11 @@ final class Pairs {
         changes.print();
     }
 
-    /** The JIT compiler needs about ten seconds of a slow core for the engine. Few callers leave it a share of the cores. */
+    /** Few callers leave the JIT compiler a share of the cores. */
     private void warmUp(ClientProcess client) {
         try (RedisNodes nodes = RedisNodes.start(3)) {
-            client.connect(nodes.addresses());
-            for (int i = 0; i < scale.pick(1, 30); i++) {
+            client.connect(nodes.addresses()).warmUp(scale.warmUpLocks());
+            for (int i = 0; i < scale.pick(1, 10); i++) {
                 client.race(MANY, LAP);
                 client.race(1, LAP.multipliedBy(2));
             }

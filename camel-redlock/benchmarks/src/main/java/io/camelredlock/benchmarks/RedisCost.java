@@ -153,7 +153,7 @@ final class RedisCost {
     private void lock() {
         int pairs = scale.pick(100, 400);
         int turns = scale.pick(15, 45);
-        askAll("names " + 10 * pairs + " 1");
+        askAll("names " + scale.warmUpLocks() + " " + CALLERS);
         add("CPU us per lock and release, new names", turns, side -> {
             double before = side.cpuMicros();
             side.client().ask("names " + pairs + " 1");

@@ -10,6 +10,11 @@ record Scale(boolean isQuick) {
         return new Scale(Arrays.asList(arguments).contains("quick"));
     }
 
+    /** How many locks warm a client up. The JIT compiler takes a third of the engine's time up to the 20,000th. */
+    int warmUpLocks() {
+        return Integer.getInteger("warmUp", pick(600, 60_000));
+    }
+
     int pick(int quick, int full) {
         return isQuick ? quick : full;
     }

@@ -107,6 +107,14 @@ public final class ClientProcess implements AutoCloseable {
         return this;
     }
 
+    /** Takes and releases at least so many locks. */
+    public void warmUp(int locks) {
+        for (double done = 0; done < locks; ) {
+            Lap lap = race(8, Duration.ofMillis(500));
+            done += lap.pairs() + lap.failures();
+        }
+    }
+
     public Lap race(int callers, Duration length) {
         return race(callers, length, Duration.ZERO);
     }

@@ -10,10 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.RoutesBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.jspecify.annotations.Nullable;
 
 /** A member with default options, and threads that feed its routes as a broker's consumers would. */
 public final class Application implements AutoCloseable {
@@ -42,6 +44,15 @@ public final class Application implements AutoCloseable {
     /** Sends each body to {@code direct:ROUTE} once. The result has the time of each, and fails if an exchange does. */
     public CompletableFuture<Samples> send(String route, List<?> bodies, int threads) {
         Queue<?> backlog = new ConcurrentLinkedQueue<>(bodies);
+        return send(route, backlog::poll, threads);
+    }
+
+    /** Sends the same body again and again, until this value of {@link System#nanoTime}. */
+    public CompletableFuture<Samples> repeat(String route, Object body, int threads, long endNanos) {
+        return send(route, () -> System.nanoTime() - endNanos < 0 ? body : null, threads);
+    }
+
+    private CompletableFuture<Samples> send(String route, Supplier<@Nullable Object> backlog, int threads) {
         CompletableFuture<Samples> all = CompletableFuture.completedFuture(new Samples());
         for (int thread = 0; thread < threads; thread++) {
             all = all.thenCombine(
@@ -53,10 +64,10 @@ public final class Application implements AutoCloseable {
         return all;
     }
 
-    private Samples consume(String route, Queue<?> backlog) {
+    private Samples consume(String route, Supplier<@Nullable Object> backlog) {
         var endpoint = context.getEndpoint("direct:" + route);
         Samples times = new Samples();
-        for (Object body = backlog.poll(); body != null; body = backlog.poll()) {
+        for (Object body = backlog.get(); body != null; body = backlog.get()) {
             long sent = System.nanoTime();
             template.sendBody(endpoint, body);
             times.add(System.nanoTime() - sent);

@@ -2,18 +2,23 @@
 package io.camelredlock.benchmarks.routes;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.processor.idempotent.jdbc.JdbcMessageIdRepository;
 import org.redisson.Redisson;
-import org.redisson.api.RLock;
 import org.redisson.api.RPermitExpirableSemaphore;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.integration.redis.util.RedisLockRegistry;
 
 /** The same work behind each of our features and behind its peer. A message's body is its key. */
 public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
@@ -23,6 +28,9 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
     public static final String SYNCHRONOUS_LOCK = "lock-step-synchronous";
     public static final String LOCK_POLICY = "lock-policy";
     public static final String REDISSON_LOCK = "redisson-lock";
+    public static final String JAVA_LOCK = "java-lock";
+    public static final String SPRING_LOCK = "spring-lock";
+    public static final String SPRING_PUB_SUB_LOCK = "spring-lock-pub-sub";
     public static final String PERMIT = "permit";
     public static final String SYNCHRONOUS_PERMIT = "permit-synchronous";
     public static final String REDISSON_PERMIT = "redisson-permit";
@@ -37,6 +45,9 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
     private final HikariDataSource pool = new HikariDataSource();
     private final RedissonClient redisson;
     private final RPermitExpirableSemaphore semaphore;
+    private final LettuceConnectionFactory lettuce;
+    private final RedisLockRegistry polling;
+    private final RedisLockRegistry notified;
     private final Runnable work;
 
     /** The route {@link #JDBC_KEY} exists only with the port of a {@link Postgres}. */
@@ -45,6 +56,12 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
         config.useSingleServer().setAddress("redis://" + redis);
         this.redisson = Redisson.create(config);
         this.semaphore = redisson.getPermitExpirableSemaphore("supplier");
+        this.lettuce =
+                new LettuceConnectionFactory(LettuceConnectionFactory.createRedisConfiguration("redis://" + redis));
+        lettuce.start();
+        this.polling = new RedisLockRegistry(lettuce, SPRING_LOCK);
+        this.notified = new RedisLockRegistry(lettuce, SPRING_PUB_SUB_LOCK);
+        notified.setRedisLockType(RedisLockRegistry.RedisLockType.PUB_SUB_LOCK);
         this.work = work;
         semaphore.trySetPermits(PERMITS);
         pool.setMaximumPoolSize(THREADS);
@@ -61,7 +78,11 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
                 .toD("redlock:invoice-${body}?synchronous=true")
                 .process(exchange -> work.run());
         from("direct:" + LOCK_POLICY).policy(policy).process(exchange -> work.run());
-        from("direct:" + REDISSON_LOCK).process(this::underLock);
+        from("direct:" + REDISSON_LOCK).process(exchange -> under(redisson.getLock(name(exchange))));
+        from("direct:" + SPRING_LOCK).process(exchange -> under(polling.obtain(name(exchange))));
+        from("direct:" + SPRING_PUB_SUB_LOCK).process(exchange -> under(notified.obtain(name(exchange))));
+        RedlockClusterService service = getContext().hasService(RedlockClusterService.class);
+        from("direct:" + JAVA_LOCK).process(exchange -> underLease(service.redlock(), name(exchange)));
         from("direct:" + PERMIT).to("redlock:supplier?permits=" + PERMITS).process(exchange -> work.run());
         from("direct:" + SYNCHRONOUS_PERMIT)
                 .to("redlock:carrier?synchronous=true&permits=" + PERMITS)
@@ -77,8 +98,18 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
         }
     }
 
-    private void underLock(Exchange exchange) {
-        RLock lock = redisson.getLock("invoice-" + exchange.getMessage().getBody(String.class));
+    private static String name(Exchange exchange) {
+        return "invoice-" + exchange.getMessage().getBody(String.class);
+    }
+
+    private void underLease(Redlock redlock, String name) throws InterruptedException {
+        Lease lease = redlock.acquire(redlock.request(name).autoExtend(true)).orElseThrow();
+        try (lease) {
+            work.run();
+        }
+    }
+
+    private void under(Lock lock) {
         lock.lock();
         try {
             work.run();
@@ -99,6 +130,9 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
     @Override
     public void close() {
         pool.close();
+        polling.destroy();
+        notified.destroy();
+        lettuce.destroy();
         redisson.shutdown(0, 1, TimeUnit.SECONDS);
     }
 }
