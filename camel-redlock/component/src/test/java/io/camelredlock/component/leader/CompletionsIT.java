@@ -103,17 +103,10 @@ final class CompletionsIT extends LeavingLeader {
         awaitEndOfLease();
     }
 
-    /** Ignores the interrupt with which Camel ends the thread. */
     private void hangOnce(Exchange exchange) {
         if (!journal.has("hangs")) {
             journal.write("hangs");
-            while (workMayEnd.getCount() > 0) {
-                try {
-                    workMayEnd.await();
-                } catch (InterruptedException ignored) {
-                    journal.write("interrupted");
-                }
-            }
+            hang();
         }
     }
 

@@ -64,6 +64,17 @@ abstract class LeavingLeader {
                 task -> new Thread(task).start());
     }
 
+    /** Waits until the work may end. Like a call on a socket, it ignores the interrupts of Camel. */
+    void hang() {
+        while (workMayEnd.getCount() > 0) {
+            try {
+                workMayEnd.await();
+            } catch (InterruptedException ignored) {
+                journal.write("interrupted");
+            }
+        }
+    }
+
     boolean holdsLease() {
         return a.peek("orders").fencingToken().isPresent();
     }

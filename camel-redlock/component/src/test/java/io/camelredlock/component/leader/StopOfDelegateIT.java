@@ -121,7 +121,7 @@ final class StopOfDelegateIT extends LeavingLeader {
         ConnectingEndpoint.addTo(a, stage -> {
             journal.write(stage);
             if (stage.equals(held) && journal.count(held) == 1) {
-                workMayEnd.await();
+                hang();
             }
         });
         start(r -> r.from(SOURCE).routeId("work").log("works"));
