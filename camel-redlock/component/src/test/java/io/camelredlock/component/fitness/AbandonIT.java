@@ -83,6 +83,7 @@ final class AbandonIT extends WatchedMembers {
         awaitEntry("one hangs");
         awaitEntry("two hangs");
         startPolling(b);
+        admin.resign("orders");
 
         admin.abandon("orders");
 
