@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.handovers;
+
+import io.camelredlock.component.handovers.Partner.Act;
+import io.camelredlock.core.harness.Samples;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One cell of the matrix.
+ *
+ * @param isMaster whether the routes use {@code master:}, and not {@code ClusteredRoutePolicy}
+ */
+record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
+
+    static Stream<HandOverCase> all() {
+        List<HandOverCase> cases = new ArrayList<>();
+        for (Input input : Input.values()) {
+            for (Flow flow : Flow.values()) {
+                for (Event event : Event.values()) {
+                    cases.add(new HandOverCase(true, input, flow, event));
+                    cases.add(new HandOverCase(false, input, flow, event));
+                }
+            }
+        }
+        return cases.stream().filter(HandOverCase::exists);
+    }
+
+    private boolean exists() {
+        if (!isMaster && flow == Flow.SEDA_IN_NAMESPACE) {
+            // At the other events Camel's policy stops its routes in any order, and may wait for its time-out.
+            return !input.isReal() && event != Event.STOP_VIEW && event != Event.RESIGN && event != Event.DISABLE;
+        }
+        return switch (input) {
+            case FOLDER -> flow == Flow.PARALLEL_SPLIT || flow == Flow.SEDA;
+            case FTP, DURABLE_JMS -> flow == Flow.LOCK_STEP;
+            default -> !flow.isControl() && (isMaster || flow != Flow.SEDA_BEHIND_DIRECT);
+        };
+    }
+
+    /** What the old leader has just begun when the event comes. The next seed takes the other moment. */
+    Act moment() {
+        return (diagonal() + Samples.SEED) % 2 == 0 ? Act.READ : Act.ACKNOWLEDGE;
+    }
+
+    boolean hasThreeNodes() {
+        return diagonal() % 3 == 0;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // neighbouring cells only have to differ
+    private int diagonal() {
+        return input.ordinal() + flow.ordinal() + event.ordinal();
+    }
+
+    @Override
+    public String toString() {
+        return (isMaster ? "MASTER" : "POLICY") + "-" + input + "-" + flow + "-" + event;
+    }
+}

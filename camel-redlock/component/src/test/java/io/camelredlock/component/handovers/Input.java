@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.handovers;
+
+import io.camelredlock.component.fixture.JmsBroker;
+import java.nio.file.Path;
+
+/** The kinds of consumer. */
+enum Input {
+    /** Works as {@code file:} does: it does not wait for an exchange, and a completion acknowledges the item. */
+    POLLING,
+    /** Camel's timer. The first step reads an item, and a completion acknowledges it. */
+    TIMER,
+    /** Waits for each exchange on its own thread, and saves its position only when it closes. */
+    LISTENING,
+    /** Delivers until it is stopped, and then waits for no exchange. */
+    NOT_SUSPENDABLE,
+    FOLDER,
+    FTP,
+    DURABLE_JMS;
+
+    boolean isReal() {
+        return compareTo(FOLDER) >= 0;
+    }
+
+    Source open(Partner partner, Path folder, JmsBroker broker) throws Exception {
+        return switch (this) {
+            case POLLING -> PartnerEndpoint.source(partner, (endpoint, route) -> endpoint.new Polling(route));
+            case LISTENING -> PartnerEndpoint.source(partner, (endpoint, route) -> endpoint.new Listening(route));
+            case NOT_SUSPENDABLE ->
+                PartnerEndpoint.source(partner, (endpoint, route) -> endpoint.new NotSuspendable(route));
+            case TIMER ->
+                (member, from) -> {
+                    ItemReader reader = new ItemReader(partner, member.getName());
+                    return from.apply("timer:read?delay=0&period=100")
+                            .process(tick -> tick.setRouteStop(!reader.readInto(tick)));
+                };
+            case FOLDER -> new FolderSource(partner, folder);
+            case FTP -> new FtpSource(partner, folder);
+            case DURABLE_JMS ->
+                new DurableSubscription(partner, broker, folder.getFileName().toString());
+        };
+    }
+}
