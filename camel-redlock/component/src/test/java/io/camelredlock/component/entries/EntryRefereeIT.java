@@ -10,6 +10,7 @@ import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.entries.Trial.Defect;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.Holder;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.harness.Samples;
@@ -112,6 +113,7 @@ final class EntryRefereeIT {
                 control(Leaving.SEDA, Entering.USE, unlocked, "overlap"),
                 control(Leaving.SEDA, Entering.STEP, unlocked, "lost update"),
                 control(Leaving.SPLIT, Entering.STEP, unlocked, "an entry that the manual rules out"),
+                control(Leaving.SEDA, Entering.UNASKED_LAST, unlocked, "the lock has ended before its work"),
                 control(Leaving.SEDA, Entering.UNASKED_FIRST, unlocked, "the second member came too early"),
                 control(
                         Leaving.DIRECT,
@@ -146,7 +148,7 @@ final class EntryRefereeIT {
     private Trial play(EntryCase cell, Defect defect) throws Exception {
         Trial trial;
         do {
-            trial = new Trial(cell, defect);
+            trial = new Trial(cell, defect, this::hasLeftFirstMember);
             hold(trial);
             trial.endHolder();
         } while (trial.hasMissedStart());
@@ -159,6 +161,16 @@ final class EntryRefereeIT {
                 .ifPresentOrElse(Lease::close, fault(trial, "the lock stays held"));
         trial.addVerdict();
         return trial;
+    }
+
+    /** If Redis does not answer in time, the second member alone must show an early end. */
+    private boolean hasLeftFirstMember(String name) {
+        Optional<String> first = Optional.of(engine().options().memberId());
+        return engine().inspectAsync(name)
+                .handle((holder, failure) ->
+                        failure == null && !holder.map(Holder::memberId).equals(first))
+                .toCompletableFuture()
+                .join();
     }
 
     private static Runnable fault(Trial trial, String text) {

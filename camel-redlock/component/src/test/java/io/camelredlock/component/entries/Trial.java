@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.apache.camel.Exchange;
 
 /** One run of a case. The holder and each entrant change a plain counter, and linger in the change so that they meet if they can. */
@@ -38,6 +39,7 @@ final class Trial {
     final String name = UUID.randomUUID().toString();
     final List<String> faults = new CopyOnWriteArrayList<>();
 
+    private final Predicate<String> hasLeftFirstMember;
     private final AtomicInteger inside = new AtomicInteger();
     private final AtomicInteger changes = new AtomicInteger();
     private final AtomicInteger entered = new AtomicInteger();
@@ -54,7 +56,8 @@ final class Trial {
     private volatile int counter;
     private volatile boolean missedStart;
 
-    Trial(EntryCase cell, Defect defect) {
+    Trial(EntryCase cell, Defect defect, Predicate<String> hasLeftFirstMember) {
+        this.hasLeftFirstMember = hasLeftFirstMember;
         this.defect = defect;
         this.cell = cell;
         this.left = new CountDownLatch(cell.leaving().entrants);
@@ -82,7 +85,7 @@ final class Trial {
             holderWentOn.countDown();
             if (cell.entering() == Entering.UNASKED_FIRST && !missedStart) {
                 await(left, "the work has not ended");
-                linger();
+                lingerUnderLock();
             } else if (!cell.leaving().isAwaited() && !missedStart) {
                 await(asked, "no entrant has asked");
                 linger();
@@ -93,7 +96,7 @@ final class Trial {
     /** The work of the caller's transaction after the route has returned. An entrant may run beside it, but no other member. */
     void beforeCommit() throws InterruptedException {
         if (!cell.entering().asks() && cell.lastsUntilCommit()) {
-            change(this::linger);
+            change(this::lingerUnderLock);
         }
     }
 
@@ -106,7 +109,7 @@ final class Trial {
         entered.incrementAndGet();
         if (cell.entering() == Entering.UNASKED_LAST) {
             await(holderEnded, "the holder has not ended");
-            change(this::linger);
+            change(this::lingerUnderLock);
         }
     }
 
@@ -201,6 +204,14 @@ final class Trial {
             changes.incrementAndGet();
         } finally {
             inside.decrementAndGet();
+        }
+    }
+
+    /** Asks Redis too, because on a busy machine the second member may be too slow to use a lock that has ended early. */
+    private void lingerUnderLock() throws InterruptedException {
+        linger();
+        if (hasLeftFirstMember.test(name)) {
+            faults.add("the lock has ended before its work");
         }
     }
 
