@@ -352,7 +352,8 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
         if (streak != null && !result.isDone()) {
             streak.stopWaiting();
             // The last waiter stays, so that one that its caller starts can take the subscription over.
-            if (lease != null && place != null && place.queue().hasSeveralWaiters(request.resources())) {
+            boolean isFollowing = attempts == 1 && lease != null;
+            if (isFollowing && place != null && place.queue().hasSeveralWaiters(request.resources())) {
                 leaveLine(); // A quick caller would otherwise release before the next in line waits for that.
             }
         }

@@ -8,7 +8,11 @@ package io.camelredlock.core.internal.acquire;
  */
 final class MemberRotation {
 
+    /** Longer than a head start and a streak, so it must include a long hold. */
+    private static final long LONG_TURN_NANOS = 35_000_000;
+
     private boolean followsStreak;
+    private boolean sawLongTurn;
     private int releases;
     private int members;
     private long lastReleaseNanos;
@@ -23,6 +27,7 @@ final class MemberRotation {
     void released(int notified, long nowNanos) {
         if (releases > 0) {
             shortestTurnNanos = Math.min(shortestTurnNanos, nowNanos - lastReleaseNanos);
+            sawLongTurn |= nowNanos - lastReleaseNanos > LONG_TURN_NANOS;
         }
         releases++;
         members = notified;
@@ -31,6 +36,10 @@ final class MemberRotation {
 
     boolean isTurnOfOthers() {
         return followsStreak && releases < members;
+    }
+
+    boolean sawLongTurn() {
+        return sawLongTurn;
     }
 
     boolean isOwnTurn() {

@@ -30,13 +30,16 @@ final class Streak {
     /** The length of the streaks of all other members together, for which a caller may have to wait. */
     private static final long ROUND_NANOS = 10_000_000;
 
-    /** The time without streaks after a member has left its turn unused, as a frozen one does. The lock stands idle in such a turn. */
+    /**
+     * The time without streaks after another member has left its turn unused, as a frozen one does, or has held the lock long. The lock
+     * stands idle in an unused turn, and a member with long holds gets only one of them for each streak.
+     */
     private static final long PAUSE_NANOS = 250_000_000;
 
     private final Timers timers;
     private final AtomicLong longHoldNanos = new AtomicLong();
     private @Nullable HeldLease holder;
-    private OptionalLong unusedTurnNanos = OptionalLong.empty();
+    private OptionalLong pauseStartNanos = OptionalLong.empty();
     private long endNanos;
     private long roundTripNanos;
     private int holds;
@@ -48,10 +51,10 @@ final class Streak {
     /** Begins anew with a lock for which all could compete, given what its winner has heard. */
     void begin(HeldLease first, MemberRotation heard) {
         long start = first.state().startNanos();
-        if (heard.isTurnOfOthers()) {
-            unusedTurnNanos = OptionalLong.of(start);
+        if (heard.isTurnOfOthers() || heard.sawLongTurn()) {
+            pauseStartNanos = OptionalLong.of(start);
         }
-        boolean isPaused = unusedTurnNanos.isPresent() && start - unusedTurnNanos.getAsLong() < PAUSE_NANOS;
+        boolean isPaused = pauseStartNanos.isPresent() && start - pauseStartNanos.getAsLong() < PAUSE_NANOS;
         holds = 0;
         endNanos = isPaused ? start : start + length(heard);
     }
