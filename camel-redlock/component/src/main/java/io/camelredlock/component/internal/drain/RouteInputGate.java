@@ -114,7 +114,7 @@ final class RouteInputGate {
         }
         int pending = finishing instanceof ShutdownAware aware ? aware.getPendingExchangesSize() : 0;
         return pending
-                + RouteWorkProbe.inflight(route)
+                + route.getCamelContext().getInflightRepository().size(route.getRouteId())
                 + (stopping ? RunningCompletions.beforeStop(route) : RunningCompletions.count(route));
     }
 

@@ -73,14 +73,10 @@ final class RouteWorkProbe {
         return new RouteWorkProbe(route, RouteNamespaces.stopsWithLeadership(route) ? Input.FOLLOWING : Input.ANY);
     }
 
-    /** Counts the exchanges that run in the route. */
-    static int inflight(Route route) {
-        return route.getCamelContext().getInflightRepository().size(route.getRouteId());
-    }
-
     /** Whether an exchange of the route runs a step or a completion. */
     static boolean isBusy(Route route) {
-        return inflight(route) > 0 || RunningCompletions.count(route) > 0;
+        return route.getCamelContext().getInflightRepository().size(route.getRouteId()) > 0
+                || RunningCompletions.count(route) > 0;
     }
 
     boolean isCostlyToRead() {

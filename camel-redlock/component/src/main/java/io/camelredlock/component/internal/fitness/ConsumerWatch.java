@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.monitor.FailingRoute;
 import io.camelredlock.core.RedlockException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.apache.camel.Route;
 import org.apache.camel.StatefulService;
@@ -26,6 +27,7 @@ final class ConsumerWatch {
 
     private final Route route;
     private final ConsumerEvents events;
+    private final InstantSource wallClock;
     private final long healthPeriodNanos;
     private @Nullable Object consumer;
     private @Nullable Sign sign;
@@ -39,8 +41,9 @@ final class ConsumerWatch {
     private long nextHealthNanos;
 
     /** A health check may be costly, so the watch calls it only once in that period. */
-    ConsumerWatch(Route route, Duration healthPeriod, long nowNanos) {
+    ConsumerWatch(Route route, Duration healthPeriod, long nowNanos, InstantSource wallClock) {
         this.route = route;
+        this.wallClock = wallClock;
         this.events = ConsumerEvents.of(route);
         this.healthPeriodNanos = healthPeriod.toNanos();
         this.nextHealthNanos = nowNanos + healthPeriodNanos;
@@ -140,7 +143,7 @@ final class ConsumerWatch {
             return;
         }
         if (sign == null) {
-            since = Instant.now();
+            since = wallClock.instant();
             firstNanos = now;
         }
         if (sign == null || isNew) {

@@ -11,6 +11,7 @@ import io.camelredlock.component.internal.engine.FeatureCounters;
 import io.camelredlock.component.internal.monitor.FailingRoute;
 import io.camelredlock.component.internal.monitor.SafeText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -161,7 +162,7 @@ public final class LeaderFitness {
                 election.routes().stream().filter(this::followsThisLeadership).collect(Collectors.toSet());
         watches.keySet().retainAll(routes);
         for (Route route : routes) {
-            watches.computeIfAbsent(route, first -> new ConsumerWatch(first, healthPeriod, nanos()))
+            watches.computeIfAbsent(route, first -> new ConsumerWatch(first, healthPeriod, nanos(), this::now))
                     .look(nanos());
         }
         if (election.takesWork()) {
@@ -293,6 +294,10 @@ public final class LeaderFitness {
 
     private String name() {
         return SafeText.line(election.namespace());
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(engine.redlock().ticker().wallMillis());
     }
 
     private long nanos() {

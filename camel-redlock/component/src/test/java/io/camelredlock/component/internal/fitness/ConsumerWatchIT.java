@@ -19,6 +19,7 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -232,7 +233,7 @@ final class ConsumerWatchIT {
                 .process(exchange -> step.process(exchange))));
         member.context.getRouteController().startRoute("work");
         route = member.context.getRoute("work");
-        watch = new ConsumerWatch(route, Duration.ofSeconds(1), now);
+        watch = new ConsumerWatch(route, Duration.ofSeconds(1), now, Instant::now);
     }
 
     private ScheduledPollConsumer poller() {
