@@ -134,7 +134,7 @@ public class RedlockConfiguration {
 
     @UriParam(
             description =
-                    "When a new holder waits until earlier leases have expired: GUARDED (default) after lost data or clock steps, STRICT always, CLASSIC never. MARKER waits like GUARDED and also accepts servers that hide run_id, where it notices only an empty server. CONFIRMED waits like GUARDED, and lets a leader keep its term through a fail-over of the only Redis. ROLL_CALL also lets locks go on once all members have reached the new server. Both need Sentinel or addressLag. They can give two holders if a member of another mode starts during the fail-over, or if the address returns to the old master.",
+                    "When a new holder waits for earlier leases to end: guarded (default), rollCall, confirmed, marker, strict or classic. Some modes can give two holders, so read Guarantees and limits in the manual first.",
             label = "advanced")
     private @Nullable Takeover takeover;
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -94,9 +95,14 @@ final class OptionTablesTest {
     private static String description(JsonObject entry) {
         String text = entry.getString("description").replace("|", "\\|");
         Collection<String> values = entry.getCollection("enum");
-        return values == null || values.stream().allMatch(text::contains)
+        return values == null || values.stream().allMatch(value -> names(text, value))
                 ? text
                 : text + " Values: `" + String.join("`, `", values) + "`.";
+    }
+
+    /** The manual writes the constant {@code ROLL_CALL} as {@code rollCall}. */
+    private static boolean names(String text, String value) {
+        return text.toLowerCase(Locale.ROOT).contains(value.replace("_", "").toLowerCase(Locale.ROOT));
     }
 
     private static Map<String, JsonObject> component(String section) {

@@ -73,9 +73,13 @@ final class PagesTest {
     @ValueSource(strings = {"first-job", "first-lock"})
     void aFirstStepIsComplete(String name) {
         ManualPage page = ManualPage.of("src-docs/start/" + name + ".md");
+        List<Snippet> snippets = Stream.of(ManualPage.of("src-docs/start/add-the-starter.md"), page)
+                .flatMap(ManualPage::snippets)
+                .toList();
 
-        assertThat(page.snippets()).map(Snippet::language).containsExactly("xml", "xml", "properties", "java", "java");
-        assertThat(page.snippets().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
+        assertThat(page.text()).contains("(add-the-starter.md)");
+        assertThat(snippets).map(Snippet::language).containsExactly("xml", "xml", "properties", "java", "java");
+        assertThat(snippets.stream().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
     }
 
     @Test

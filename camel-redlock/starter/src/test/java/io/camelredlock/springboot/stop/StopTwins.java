@@ -38,7 +38,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Stops a {@link Workshop} in the middle of its work, without locks and with them, while a second member asks for the same locks. */
 final class StopTwins {
 
-    private static final Path PAGE = Path.of("../../src-docs/reference/java.md");
+    private static final Path PAGE = Path.of("../../src-docs/operate/shutdown.md");
     private static final List<String> OUTCOMES = List.of("finished", "RedlockClosedException", "LeaseLostException");
 
     private final Twins<StopCase> twins = new Twins<StopCase>()

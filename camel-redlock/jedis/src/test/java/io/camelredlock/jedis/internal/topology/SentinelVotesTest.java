@@ -206,7 +206,7 @@ class SentinelVotesTest {
     @Test
     void keepsMajorityWhilePodsRestartByTheRuleOfTheManual() throws IOException {
         Matcher rule = Pattern.compile("Restart Sentinels one at a time, (\\d+) s apart")
-                .matcher(Files.readString(Path.of("../../src-docs/redis/topologies.md")));
+                .matcher(Files.readString(Path.of("../../src-docs/operate/upgrades.md")));
         assertThat(rule.find()).isTrue();
 
         assertThat(secondsWithoutMajority(Integer.parseInt(rule.group(1)))).isZero();
