@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockClusterView;
+import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Processor;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.support.PluginHelper;
+import org.apache.camel.support.ResourceHelper;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +54,37 @@ final class PollerIT {
         assertThat(imported)
                 .containsExactlyInAnyOrder(
                         "first file 1", "first row 1", "first file 2", "first row 2", "second file 3", "second row 3");
+    }
+
+    @Test
+    void onePolicyInYamlGivesEachRouteTheTokenOfItsNamespace() throws Exception {
+        JdbcDataSource shop = new JdbcDataSource();
+        shop.setURL("jdbc:h2:mem:poller-in-yaml;DB_CLOSE_DELAY=-1");
+        JdbcTemplate sql = new JdbcTemplate(shop);
+        sql.execute("create table orders (id int primary key, done boolean default false)");
+        Map<String, Object> tokens = new ConcurrentHashMap<>();
+        try (RedisNodes redis = RedisNodes.start(1);
+                CamelContext camel = new DefaultCamelContext()) {
+            RedlockClusterService cluster = new RedlockClusterService();
+            cluster.setNodes(redis.addresses());
+            camel.addService(cluster);
+            camel.getPropertiesComponent().addInitialProperty("inbox", inbox.toString());
+            camel.getRegistry().bind("shop", shop);
+            camel.getRegistry().bind("importer", (Processor) exchange ->
+                    tokens.put(exchange.getFromRouteId(), exchange.getProperty(RedlockConstants.FENCING_TOKEN)));
+            PluginHelper.getRoutesLoader(camel)
+                    .loadRoutes(ResourceHelper.resolveMandatoryResource(camel, "classpath:examples/poller.yaml"));
+            camel.start();
+
+            deliver(1, sql);
+
+            assertThat(tokens).containsOnlyKeys("inbox", "orders");
+            for (String namespace : tokens.keySet()) {
+                RedlockClusterView view = (RedlockClusterView) cluster.getView(namespace);
+                assertThat(view.fencingToken()).hasValue((long) tokens.get(namespace));
+                cluster.releaseView(view);
+            }
+        }
     }
 
     private void deliver(int order, JdbcTemplate sql) throws Exception {

@@ -3,6 +3,7 @@ package io.camelredlock.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.RedlockOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,9 +17,11 @@ import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.yaml.snakeyaml.Yaml;
 
-/** The manifests of the page about Kubernetes fit together. */
+/** The manifests of the section about Kubernetes fit together. */
 final class KubernetesManifestsTest {
 
     private static final Path FOLDER = Path.of("../../src-docs/kubernetes");
@@ -40,6 +43,18 @@ final class KubernetesManifestsTest {
                         IntStream.range(0, pods)
                                 .mapToObj(pod -> "redis-" + pod + "." + service + ":6379")
                                 .collect(Collectors.joining(","))));
+    }
+
+    @Test
+    void theStarterReadsEachVariable() {
+        Map<String, Object> variables = ((List<?>) at(application, "Deployment/spec/template/spec/containers/0/env"))
+                .stream().collect(Collectors.toMap(each -> (String) at(each, "name"), each -> at(each, "value")));
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+
+        assertThat(SpringOptions.read(environment, "camel.cluster.redlock", RedlockClusterService.class))
+                .containsOnlyKeys("nodes", "healthCheckMode")
+                .containsEntry("healthCheckMode", "startup");
     }
 
     @Test
