@@ -21,6 +21,9 @@ public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missi
     /** Nobody knows when a running roll call ends. The member has news of it within this time. */
     private static final Duration NEXT_NEWS = Duration.ofSeconds(1);
 
+    private static final String USUAL =
+            " That is usual at the first start on a Redis, and after all members have crashed.";
+
     /** What a caller can expect. */
     public enum Phase {
         /** The member takes locks. */
@@ -45,7 +48,7 @@ public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missi
                                 + fallBack.toMillis() + " ms." + why;
                     case FALLEN_BACK ->
                         "no roll call accounts for all earlier members, so new locks wait " + fallBack.toMillis()
-                                + " ms until earlier locks have expired." + why;
+                                + " ms until earlier locks have expired." + (why.isEmpty() ? USUAL : why);
                 };
         Duration left = phase == Phase.FALLEN_BACK ? Collections.max(List.of(fallBack, NEXT_NEWS)) : NEXT_NEWS;
         return new TakeoverDelay(TakeoverCause.ROLL_CALL, left, true, "Node " + node + ": " + words);

@@ -32,6 +32,9 @@ public final class MasterConfirmations {
     /** The rules cover one node. With several, a quorum carries a leader through the fail-over of one. */
     private static final int NODE = 0;
 
+    private static final String IN_DOUBT = ": this member cannot rule out an earlier leader on another server."
+            + " That is usual at the first start on a Redis, and after a fail-over, a restart or a leader's crash. ";
+
     private static final String EVICTED = " Redis has evicted keys, perhaps those of that leader."
             + " If this wait recurs, set its maxmemory-policy to volatile-lru or noeviction, and use a keyPrefix.";
 
@@ -166,13 +169,13 @@ public final class MasterConfirmations {
 
     /** Describes the wait of a new leader that only has to confirm that its server is still the master (S-Y1). */
     public TakeoverDelay describe(Duration left) {
-        String remedy = left.isZero()
+        Evidence last = histories.last(NODE);
+        boolean hasLag = of(last).filter(check -> !check.lag().isZero()).isPresent();
+        String effect = left.toMillis() == 0
                 ? "A new leader first checks that its server is still the master."
                 : "A new leader waits " + left.toMillis() + " ms and then checks that its server is still the master."
-                        + " To shorten such waits, lower addressLag and keep a replica connected.";
-        String message = "Node " + histories.report().get(NODE).name()
-                + ": an earlier leader may have kept its term on another server. " + remedy;
-        Evidence last = histories.last(NODE);
+                        + (hasLag ? " To shorten such waits, lower addressLag and keep a replica connected." : "");
+        String message = "Node " + histories.report().get(NODE).name() + IN_DOUBT + effect;
         boolean mayBeEvicted = of(last).filter(check -> histories.mayHaveEvictedTerm(NODE, last, masterNanos(check)))
                 .isPresent();
         return new TakeoverDelay(

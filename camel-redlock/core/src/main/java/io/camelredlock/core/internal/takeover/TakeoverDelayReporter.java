@@ -97,9 +97,13 @@ public final class TakeoverDelayReporter {
 
     /**
      * Logs the wait unless an earlier line covers it. Each node and each waiting lock reports the same event, with ends that differ a
-     * little.
+     * little. A delay that holds nobody up is no news for operators.
      */
     public synchronized void log(TakeoverDelay delay, long nowNanos) {
+        if (delay.remaining().toMillis() == 0) {
+            LOG.debug(delay.message());
+            return;
+        }
         long endNanos = nowNanos + delay.remaining().toNanos();
         Long logged = loggedEndNanos.get(delay.cause());
         boolean isLasting = delay.cause() == TakeoverCause.STRICT || delay.cause() == TakeoverCause.UNCHECKED_SERVER;

@@ -79,8 +79,8 @@ public final class JedisNode implements Node {
     public void start(NodeListener listener) {
         callbacks.listen(this, listener);
         locator.onChange(loop::masterChanged);
-        if (!locator.failoverWarning().isEmpty()) {
-            health.warnOnce(locator.failoverWarning());
+        if (!failoverWarning().isEmpty()) {
+            health.warnOnce(failoverWarning());
         }
         isStarted = true;
         keepRunning();
@@ -146,7 +146,7 @@ public final class JedisNode implements Node {
 
     @Override
     public String failoverWarning() {
-        return locator.failoverWarning();
+        return locator.failoverWarning() + locator.failoverAdvice();
     }
 
     @Override

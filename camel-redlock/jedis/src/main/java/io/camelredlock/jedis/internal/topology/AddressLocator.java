@@ -74,6 +74,11 @@ public final class AddressLocator implements MasterLocator {
     }
 
     @Override
+    public String failoverAdvice() {
+        return dnsWarning.isEmpty() ? "" : DnsCache.NOT_IN_CODE;
+    }
+
+    @Override
     public Duration failoverLag() {
         return probe.history().predecessorLag(true);
     }

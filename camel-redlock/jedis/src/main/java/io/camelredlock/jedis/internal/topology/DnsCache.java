@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 record DnsCache(int seconds, String setting, String remedy) {
 
+    /** Code that sets the property after the JVM's first look-up would silence the warning, and leave the cache as it is. */
+    static final String NOT_IN_CODE =
+            ". Make that setting before the JVM starts, not in code, because the JVM reads it only once";
+
     private static final String OF_SECURITY = "networkaddress.cache.ttl";
     private static final String OF_SYSTEM = "sun.net.inetaddr.ttl";
     private static final String USE_OPTION = "Start the JVM with -D" + OF_SYSTEM + "=1";

@@ -35,6 +35,11 @@ public interface MasterLocator {
         return "";
     }
 
+    /** What the log and the fail-over check append to {@link #failoverWarning}. The node's remark leaves it out. */
+    default String failoverAdvice() {
+        return "";
+    }
+
     /**
      * How long other members may still use the former master after a promotion; zero behind Sentinels and in a cluster
      * (S-D3).

@@ -69,12 +69,12 @@ final class DnsCacheIT {
         if (isCached) {
             assertThat(output.subList(1, 3))
                     .allSatisfy(check ->
-                            assertThat(check).startsWith("if its name moves").contains(named));
+                            assertThat(check).startsWith("if its name moves").contains(named, "not in code"));
             assertThat(log)
                     .filteredOn(line -> line.contains("DNS cache"))
                     .singleElement()
                     .asString()
-                    .contains("WARN", "Node db:", named);
+                    .contains("WARN", "Node db:", named, "not in code");
         } else {
             assertThat(output.subList(1, 3)).containsOnly("survives");
             assertThat(log).noneMatch(line -> line.contains("DNS cache"));
@@ -103,6 +103,7 @@ final class DnsCacheIT {
                 OptionalLong term = Engines.await().until(election::fencingToken, OptionalLong::isPresent);
                 System.out.println(engine.failoverObstacle().orElse("survives"));
                 System.out.println(engine.rollCallObstacle().orElse("survives"));
+                assertThat(engine.nodes().get(0).remark()).matches("|if its name moves.*[= ]1");
 
                 String oldData = redis.get("redlock-node:marker");
                 redis.del("redlock-node:marker");
