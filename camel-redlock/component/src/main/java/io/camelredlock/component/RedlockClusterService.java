@@ -194,7 +194,10 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
         return configuration.getHealthCheckMode();
     }
 
-    /** Sets {@code readiness}, {@code startup} or {@code detailsOnly}, which is also spelled {@code details-only} or {@code DETAILS_ONLY}. */
+    /**
+     * Sets {@code readiness}, {@code startup} or {@code detailsOnly}, which is also spelled {@code details-only} or {@code DETAILS_ONLY}.
+     * An empty text selects the default, {@code readiness}.
+     */
     public void setHealthCheckMode(String healthCheckMode) {
         configuration.setHealthCheckMode(healthCheckMode);
     }

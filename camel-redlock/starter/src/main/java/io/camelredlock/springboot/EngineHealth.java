@@ -34,6 +34,9 @@ final class EngineHealth {
     }
 
     private static String describe(Map<String, Object> details) {
+        if (details.get("nodes") instanceof Map<?, ?> none && none.isEmpty()) {
+            return "starting"; // an engine lists its nodes once it is open, and its check goes when it closes
+        }
         StringJoiner line = new StringJoiner(", ");
         line.add(Boolean.TRUE.equals(details.get("quorum")) ? "quorum" : "NO QUORUM");
         Map<?, ?> nodes = (Map<?, ?>) details.getOrDefault("nodes", Map.of());

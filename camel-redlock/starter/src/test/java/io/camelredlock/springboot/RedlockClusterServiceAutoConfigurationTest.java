@@ -125,6 +125,14 @@ final class RedlockClusterServiceAutoConfigurationTest {
     }
 
     @Test
+    void emptyHealthCheckModeIsUnset() {
+        application
+                .withPropertyValues(PREFIX + "nodes=r1:6379", PREFIX + "health-check-mode=")
+                .run(context -> assertThat(context.getBean(RedlockClusterService.class))
+                        .returns("readiness", RedlockClusterService::getHealthCheckMode));
+    }
+
+    @Test
     void disablingAlsoCoversSystemProperties() {
         System.setProperty(PREFIX + "nodes", "r1:6379");
         try {

@@ -43,6 +43,17 @@ final class RedlockComponentAutoConfigurationTest {
     }
 
     @Test
+    void emptyHealthCheckModeIsUnset() {
+        application
+                .withPropertyValues(PREFIX + "preset=", PREFIX + "health-check-mode=")
+                .run(context -> assertThat(context.getBean(CamelContext.class)
+                                .getComponent("redlock", RedlockComponent.class)
+                                .getConfiguration()
+                                .getHealthCheckMode())
+                        .isEqualTo("readiness"));
+    }
+
+    @Test
     void looksUpBeansByName() throws IOException {
         reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         RedlockClusterService service = new RedlockClusterService();

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.engine;
 
 import io.camelredlock.component.internal.options.EmbeddedRedis;
 import io.camelredlock.component.internal.options.EngineOptions;
+import io.camelredlock.component.internal.options.Preset;
 import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.jedis.JedisOptions;
@@ -67,8 +68,12 @@ public final class CamelEngine {
         events = executor(owner, "RedlockEvents", 1, 1);
         routes = executor(owner, "RedlockRoutes", ROUTE_THREADS, Integer.MAX_VALUE);
         probes = executor(owner, "RedlockProbes", PROBE_THREADS, Integer.MAX_VALUE);
-        redlock = JedisRedlock.connect(
-                connection, options.rules(), new PlatformThreads(threads), outlasting(callbacks), metrics);
+        try {
+            redlock = JedisRedlock.connect(
+                    connection, options.rules(), new PlatformThreads(threads), outlasting(callbacks), metrics);
+        } catch (IllegalArgumentException refusal) {
+            throw Preset.explain(refusal, options.presetNote());
+        }
     }
 
     /**

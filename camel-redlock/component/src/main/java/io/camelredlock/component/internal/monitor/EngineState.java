@@ -71,6 +71,11 @@ public record EngineState(
         return new EngineState(member, false, Map.of(), Optional.empty(), 0, Optional.empty());
     }
 
+    /** An open engine has at least one node. */
+    boolean isOpen() {
+        return !nodes.isEmpty();
+    }
+
     /** The cause of the wait and the option that shortens it; empty if no wait is due. */
     public String waitMessage() {
         return takeoverWait.map(TakeoverDelay::message).orElse("");
@@ -106,8 +111,9 @@ public record EngineState(
 
     /** Describes the engine in several lines. The owner adds its own state to the first. */
     String describe(String owner) {
+        String votes = quorum ? ", quorum" : ", NO QUORUM";
         StringBuilder text = new StringBuilder(
-                "member " + SafeText.line(member) + (quorum ? ", quorum" : ", NO QUORUM") + owner + "\n");
+                "member " + SafeText.line(member) + (isOpen() ? votes : ", starting or stopped") + owner + "\n");
         nodes.forEach((node, state) -> text.append("  node " + SafeText.line(node + ": " + state) + "\n"));
         takeoverWait.ifPresent(due -> text.append("  takeover wait: " + due.message() + "\n"));
         failover.ifPresent(outlook -> text.append("  in a fail-over " + outlook.describe() + "\n"));

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.options.OptionValues;
+import org.jspecify.annotations.Nullable;
 
 /** The values of the option {@code healthCheckMode}. */
 public enum HealthCheckMode {
@@ -9,7 +10,10 @@ public enum HealthCheckMode {
     detailsOnly,
     startup;
 
-    public static HealthCheckMode parse(String text) {
-        return OptionValues.constant("healthCheckMode", text, HealthCheckMode.class);
+    /** Null or an empty text leaves the option unset, and so selects the default. */
+    public static HealthCheckMode parse(@Nullable String text) {
+        return text == null || text.isBlank()
+                ? readiness
+                : OptionValues.constant("healthCheckMode", text, HealthCheckMode.class);
     }
 }

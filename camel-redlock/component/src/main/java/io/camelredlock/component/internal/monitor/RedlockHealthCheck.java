@@ -85,7 +85,13 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
 
     private static String whyStarting(EngineState engine) {
         return "this member cannot get a lock yet, and turns UP when it can, or " + StartupReadiness.LIMIT.toSeconds()
-                + " s after its start. "
-                + (engine.quorum() ? engine.waitMessage() : "It has no quorum of nodes: " + engine.nodes());
+                + " s after its start. " + obstacle(engine);
+    }
+
+    private static String obstacle(EngineState engine) {
+        if (!engine.isOpen()) {
+            return "Camel is still starting it.";
+        }
+        return engine.quorum() ? engine.waitMessage() : "It has no quorum of nodes: " + engine.nodes();
     }
 }

@@ -131,7 +131,11 @@ public record EngineOptions(
         ifSet(settings.getStepDownMargin(), millis -> options.stepDownMargin(Duration.ofMillis(millis)));
         ifSet(settings.getTakeover(), options::takeover);
         ifSet(settings.getMemberId(), options::memberId);
-        return options.build();
+        try {
+            return options.build();
+        } catch (IllegalArgumentException refusal) {
+            throw Preset.explain(refusal, Preset.describe(given));
+        }
     }
 
     private static <T> void ifSet(@Nullable T value, Consumer<T> option) {

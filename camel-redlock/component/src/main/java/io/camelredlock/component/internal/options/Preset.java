@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.core.Takeover;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The values of the option {@code preset}.
@@ -23,6 +24,8 @@ public enum Preset {
 
     /** The engine refuses a shorter period. */
     private static final long SHORTEST_PERIOD_MILLIS = 10;
+
+    private static final Pattern OPTION = Pattern.compile("\\b(takeover|ttl|extendPeriod|stepDownMargin)\\b");
 
     public static Preset parse(String text) {
         return OptionValues.constant("preset", text, Preset.class);
@@ -67,5 +70,20 @@ public enum Preset {
         }
         String what = set.isEmpty() ? "nothing, because you have set all its options" : String.join(", ", set);
         return "preset=" + given.getPreset() + " sets " + what;
+    }
+
+    /**
+     * Adds the note from {@link #describe} to a refusal that names an option which the preset has set, because the user has never
+     * written that option. The result replaces the refusal instead of wrapping it, since some reports show only the innermost cause.
+     */
+    public static IllegalArgumentException explain(IllegalArgumentException refusal, String note) {
+        String message = String.valueOf(refusal.getMessage());
+        if (OPTION.matcher(message).results().noneMatch(option -> note.contains(" " + option.group() + "="))) {
+            return refusal;
+        }
+        IllegalArgumentException explained =
+                new IllegalArgumentException(message + " (" + note + ")", refusal.getCause());
+        explained.setStackTrace(refusal.getStackTrace());
+        return explained;
     }
 }

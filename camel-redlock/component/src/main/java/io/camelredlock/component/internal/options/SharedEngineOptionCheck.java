@@ -26,8 +26,9 @@ public final class SharedEngineOptionCheck {
                 .map(option -> describe(option, component, service))
                 .toList();
         if (!conflicts.isEmpty()) {
-            throw new IllegalArgumentException("the redlock component uses the engine of a cluster service, but has "
-                    + String.join(", ", conflicts) + ": set these options on the service only");
+            String message = "the redlock component uses the engine of a cluster service, but has "
+                    + String.join(", ", conflicts) + ": set these options on the service only";
+            throw Preset.explain(new IllegalArgumentException(message), Preset.describe(givenToService));
         }
     }
 

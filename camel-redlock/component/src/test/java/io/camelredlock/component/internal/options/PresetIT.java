@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.options;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockClusterService;
@@ -145,6 +146,50 @@ final class PresetIT {
             assertThatThrownBy(member::start).hasStackTraceContaining("needs addressLag");
             assertThat(log.lines()).anyMatch(line -> line.contains("preset=failover sets takeover=rollCall"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes=127.0.0.1:1                                       | needs addressLag
+            nodes=127.0.0.1:1 addressLag=0s maxTtl=10s              | must be at most maxTtl
+            nodes=127.0.0.1:1 addressLag=0s extendPeriod=13s        | leave too little of ttl
+            nodes=127.0.0.1:1,127.0.0.1:2,127.0.0.1:3               | needs one address
+            nodes=127.0.0.1:1 addressLag=0s previousNodes=127.0.0.1:2 | does not work with previousNodes
+            """)
+    void errorAboutAnOptionOfThePresetNamesThePreset(String options, String refusal) {
+        assertThat(refusalOf(options + " preset=failover"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(refusal, "(preset=failover sets takeover=rollCall, ttl=20000ms");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retryCount=-5, retryCount", "takeover=rollCall, needs addressLag", "ttl=15s maxTtl=10s, maxTtl"})
+    void errorAboutAnOptionOfTheUserDoesNotBlameThePreset(String options, String refusal) {
+        assertThat(refusalOf(options + " nodes=127.0.0.1:1 preset=failover"))
+                .hasMessageContaining(refusal)
+                .hasMessageNotContaining("preset");
+    }
+
+    /** Returns the innermost cause, because the report of a failed start may show no other. */
+    private Throwable refusalOf(String options) {
+        Throwable failure = catchThrowable(() -> {
+            context.addService(with(new RedlockClusterService(), options));
+            context.start();
+        });
+        while (failure.getCause() != null) {
+            failure = failure.getCause();
+        }
+        return failure;
+    }
+
+    @Test
+    void conflictWithThePresetOfTheServiceNamesThePreset() {
+        RedlockConfiguration component = component("ttl=15s").getConfiguration();
+        RedlockConfiguration service =
+                with(new RedlockClusterService(), "preset=failover").getConfiguration();
+
+        assertThatThrownBy(() -> SharedEngineOptionCheck.check(component, service))
+                .hasMessageContainingAll("the service has '20000'", "preset=failover sets");
     }
 
     @Test

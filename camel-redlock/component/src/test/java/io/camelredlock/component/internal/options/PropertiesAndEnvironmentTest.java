@@ -76,6 +76,17 @@ final class PropertiesAndEnvironmentTest {
         assertThat(service.redlock().options().extendPeriod()).hasSeconds(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " "})
+    void emptyHealthCheckModeIsUnset(String empty) throws Exception {
+        CamelContext context = started(Map.of(
+                "camel.cluster.redlock.nodes", dead(1),
+                "camel.cluster.redlock.preset", empty,
+                "camel.cluster.redlock.health-check-mode", empty));
+
+        assertThat(serviceOf(context).getHealthCheckMode()).isEqualTo("readiness");
+    }
+
     @Test
     void everyPropertyArrivesInEitherSpelling() throws Exception {
         SSLContextParameters tls = new SSLContextParameters();

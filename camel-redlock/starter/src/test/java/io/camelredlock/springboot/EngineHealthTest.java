@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.RedlockClusterService;
+import org.apache.camel.CamelContext;
+import org.apache.camel.health.HealthCheck;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Test;
+
+/** What health says before Camel has started the cluster service. */
+final class EngineHealthTest {
+
+    @Test
+    void aMemberThatHasNotConnectedYetIsStarting() throws Exception {
+        try (CamelContext context = new DefaultCamelContext()) {
+            RedlockClusterService service = new RedlockClusterService();
+            service.setNodes("127.0.0.1:1");
+            service.setHealthCheckMode("startup");
+            service.setCamelContext(context);
+            context.build();
+            service.init();
+
+            assertThat(EngineHealth.summaries(context)).containsExactly("redlock: starting");
+            HealthCheck.Result result =
+                    EngineHealth.checks(context).findFirst().orElseThrow().callReadiness();
+            assertThat(result.getState()).isEqualTo(HealthCheck.State.DOWN);
+            assertThat(result.getDetails()).containsEntry("quorum", false);
+            assertThat(result.getMessage().orElseThrow()).endsWith("Camel is still starting it.");
+        }
+    }
+}
