@@ -72,6 +72,34 @@ final class SenderShareIT extends SendingRoutes {
     }
 
     @Test
+    void theShareOfACopyThatOutlivesItsOriginalEndsWithItsRoute() throws Exception {
+        start(r -> {
+            r.from(START).process(original -> original.setProperty("copy", original.copy()));
+            r.from("direct:work").to(step, AUDIT, LOOK);
+        });
+
+        locks.template().send("direct:work", call(START).getProperty("copy", Exchange.class));
+
+        assertStory("held");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theShareOfACopyDoesNotWaitForItsOriginal(boolean originalHasLock) throws Exception {
+        start(r -> {
+            r.from(START)
+                    .to(originalHasLock ? step + "&lockName=other" + name : "log:start")
+                    .process(original -> locks.template().send("direct:work", original.copy()))
+                    .to(LOOK);
+            r.from("direct:work").to(step, AUDIT, LOOK);
+        });
+
+        call(START);
+
+        assertStory("held", "free");
+    }
+
+    @Test
     void theCommitLeavesTheLeaseToTheQueue() throws Exception {
         start(r -> r.from(START).to(step, SHIP));
 

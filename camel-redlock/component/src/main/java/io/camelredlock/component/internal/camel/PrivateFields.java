@@ -92,6 +92,7 @@ public final class PrivateFields {
             case "processor" -> "a stopping member hands its master: routes over only when all its routes have drained";
             case "namespace" ->
                 "every namespace waits for the routes of all ClusteredRoutePolicies before it is released";
+            case "exchange" -> "a lock that a copy of an exchange has sent to a queue may stay held until maxHold";
             case "transactionActive" -> "a lock that is kept until a commit also waits for the afterCommit callbacks";
             case "futures", "loggedInWarning" ->
                 "health and resignWhenFailing may overlook a polling consumer that fails";

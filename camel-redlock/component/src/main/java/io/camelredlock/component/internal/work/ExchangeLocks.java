@@ -392,6 +392,7 @@ public final class ExchangeLocks extends OrderedCompletion
             String sender = exchange.getExchangeId();
             List<SenderShare> shares = SenderShares.afterSend(exchange);
             StepInProgress.afterSharedPart(exchange, () -> endPart(sender, shares));
+            acquirer.afterSend(exchange, copy -> endShares(acquirer, copy));
         } else if (!equals(PASSED_ON.get(exchange))
                 && exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != failure) {
             // If the failure was caught, its handler has passed the locks on.

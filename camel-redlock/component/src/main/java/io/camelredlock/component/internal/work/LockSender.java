@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
+import io.camelredlock.component.internal.camel.PrivateFields;
+import io.camelredlock.component.internal.transaction.OrderedCompletion;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * the sender                                             its share
  * ends                                                   ends, or goes to {@link KeptLocks} until the commit
+ * is a copy made by code, and leaves its route           the same, because its unit of work may have ended long before
  * runs a release step                                    ends, unless its transaction needs it
  * asks for the lock again, polls a queue, or hands on
  *   another lock                                         ends, because the sender makes way
@@ -73,6 +78,28 @@ final class LockSender {
         if (finished) { // A late copy in the unit of work has sent them, and the end has missed the shares.
             shares.forEach(SenderShare::end);
         }
+    }
+
+    /**
+     * Lets the shares of a copy that code has made end with its route. Such a copy runs in the unit of work of its original. If that
+     * has ended, nothing would end the shares. If it has not, the original may be waiting for another copy that needs the lock.
+     */
+    void afterSend(Exchange sender, Consumer<Exchange> endShares) {
+        if (!shares.isEmpty() && lineage.exchangeId().equals(sender.getExchangeId()) && isCodesCopy(sender)) {
+            sender.getExchangeExtension()
+                    .addOnCompletion(new ExchangeEndReporter(OrderedCompletion.LOCKS_END, lineage, true, endShares));
+        }
+    }
+
+    /** The lineage knows no original that had nothing to do with locks. Camel's own copies keep its id, or name it. */
+    private boolean isCodesCopy(Exchange sender) {
+        UnitOfWork own = unit;
+        if (own == null || !lineage.origins().isEmpty()) {
+            return lineage.isCodesCopy();
+        }
+        return PrivateFields.read(PartUnitOfWork.behind(own), "exchange", Exchange.class) instanceof Exchange original
+                && !original.getExchangeId().equals(sender.getExchangeId())
+                && !original.getExchangeId().equals(sender.getProperty(ExchangePropertyKey.CORRELATION_ID));
     }
 
     /** A part that hands on a lock of its own does not speak for the exchange that was split. */
