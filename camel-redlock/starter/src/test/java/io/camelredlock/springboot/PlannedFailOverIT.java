@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.core.ElectionListener;
+import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.TakeoverCause;
+import io.camelredlock.core.TakeoverDelay;
+import io.camelredlock.manual.production.FailOverScript;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.camel.CamelContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Runs the manual's script for a planned fail-over, with the manual's settings. The members keep taking new locks and release none, so
+ * any lock that only the old master has granted would stay missing on the new one, and end all the others.
+ */
+@Tag("slow")
+@Tag("scenario")
+final class PlannedFailOverIT {
+
+    @Test
+    void locksAndTheLeaderGoOnAndOnlyANewLeaderWaits() throws Exception {
+        try (RedisNodes nodes = sentinels();
+                Member first = new Member(nodes, "a");
+                Member second = new Member(nodes, "b")) {
+            List<Member> members = List.of(first, second);
+            RedisNode old = nodes.replication().master(0);
+            LeaderElection election = first.engine.election("reports", new ElectionListener() {});
+            election.start();
+            OptionalLong term = await().atMost(PATIENCE).until(election::fencingToken, OptionalLong::isPresent);
+            members.forEach(Member::awaitMoreLocks);
+            await().atMost(PATIENCE).until(() -> members.stream().allMatch(Member::wouldSurvive));
+
+            FailOverScript script = startScript(nodes, old);
+
+            await().atMost(PATIENCE).until(first::causeOfWait, Optional.of(TakeoverCause.UNCONFIRMED_MASTER)::equals);
+            assertThat(script.awaitExit()).isZero();
+            assertThat(old.info("role")).isEqualTo("slave");
+            // This wait lasts for a ttl, so a lease that is valid after it has been extended on the new master.
+            await().atMost(PATIENCE).until(first::causeOfWait, Optional::isEmpty);
+            members.forEach(member -> assertThat(member.lostLocks()).isEmpty());
+            members.forEach(Member::awaitMoreLocks);
+            assertThat(election.fencingToken()).isEqualTo(term);
+            assertThat(second.engine.tryAcquire("a-0")).isEmpty();
+        }
+    }
+
+    @Test
+    void theScriptLeavesAReplicaAloneAndFailsIfNoneCanBePromoted() throws Exception {
+        try (RedisNodes nodes = sentinels()) {
+            RedisNode master = nodes.replication().master(0);
+            RedisNode replica = nodes.replication().replica(0);
+            RedisNode sentinel = nodes.replication().witnesses().get(0);
+
+            assertThat(startScript(nodes, replica).awaitExit()).isZero();
+            assertThat(replica.calls("client|pause")).isZero();
+
+            replica.kill();
+            await().atMost(PATIENCE)
+                    .until(() -> sentinel.ask(jedis -> jedis.sentinelReplicas("mymaster"))
+                            .get(0)
+                            .get("flags")
+                            .contains("s_down"));
+
+            assertThat(startScript(nodes, master).awaitExit()).isOne();
+            assertThat(master.calls("client|unpause")).isOne();
+            assertThat(nodes.replication().master(0)).isEqualTo(master);
+        }
+    }
+
+    /** The Sentinels have the manual's {@code down-after-milliseconds}, and Redis's default {@code failover-timeout}. */
+    private static RedisNodes sentinels() {
+        return RedisNodes.builder()
+                .sentinel()
+                .failureTimeout(Duration.ofSeconds(5))
+                .sentinelConfig("sentinel failover-timeout mymaster 180000")
+                .start();
+    }
+
+    private static FailOverScript startScript(RedisNodes nodes, RedisNode server) throws IOException {
+        return FailOverScript.start(
+                server.address(), nodes.replication().witnesses().get(0).address());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {}
+
+    /** An application that takes ten new locks a second, and keeps them all. */
+    private static final class Member implements AutoCloseable {
+
+        private final ScheduledExecutorService caller = Executors.newSingleThreadScheduledExecutor();
+        private final List<Lease> leases = new CopyOnWriteArrayList<>();
+        private final ConfigurableApplicationContext application;
+        private final Redlock engine;
+        private final Future<?> load;
+
+        Member(RedisNodes nodes, String name) {
+            application = new SpringApplicationBuilder(Application.class)
+                    .web(WebApplicationType.NONE)
+                    .run(
+                            "--spring.config.additional-location=classpath:failover/sentinel.properties",
+                            "--camel.cluster.redlock.nodes=" + nodes.addresses());
+            engine = application
+                    .getBean(CamelContext.class)
+                    .hasService(RedlockClusterService.class)
+                    .redlock();
+            load = caller.scheduleWithFixedDelay(() -> take(name), 0, 100, TimeUnit.MILLISECONDS);
+        }
+
+        private void take(String name) {
+            leases.add(engine.acquireAsync(engine.request(name + "-" + leases.size())
+                            .timeout(PATIENCE)
+                            .autoExtend(true))
+                    .join()
+                    .orElseThrow());
+        }
+
+        void awaitMoreLocks() {
+            int before = leases.size();
+            await().atMost(PATIENCE)
+                    .failFast(() -> assertThat(load).isNotDone())
+                    .until(() -> leases.size() >= before + 10);
+        }
+
+        boolean wouldSurvive() {
+            return engine.failoverObstacle().isEmpty()
+                    && engine.rollCallObstacle().isEmpty()
+                    && causeOfWait().isEmpty();
+        }
+
+        Optional<TakeoverCause> causeOfWait() {
+            return engine.takeoverDelay().map(TakeoverDelay::cause);
+        }
+
+        List<Lease> lostLocks() {
+            return leases.stream().filter(lease -> !lease.isValid()).toList();
+        }
+
+        @Override
+        public void close() {
+            caller.shutdownNow();
+            application.close();
+        }
+    }
+}
