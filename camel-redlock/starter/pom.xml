@@ -218,6 +218,22 @@
       <artifactId>spring-retry</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The routes of the manual's configuration for production. -->
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-yaml-dsl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-file</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-bean</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The manual's switch from ShedLock. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>

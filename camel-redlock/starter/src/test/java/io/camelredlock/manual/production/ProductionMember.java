@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual.production;
+
+import io.camelredlock.component.RedlockConstants;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.apache.camel.Exchange;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The application around the guide's files. It adds only the bean that the routes call, and prints its HTTP port. */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+public class ProductionMember {
+
+    static final String PORT = "listens on ";
+
+    public static void main(String[] arguments) {
+        System.out.println(PORT
+                + SpringApplication.run(ProductionMember.class, arguments)
+                        .getEnvironment()
+                        .getProperty("local.server.port"));
+    }
+
+    @Bean
+    Shop shop(@Value("${ledgers}") String ledgers, @Value("${member}") String member) {
+        return new Shop(Path.of(ledgers), member);
+    }
+
+    /** Appends a line to the route's ledger before and after each piece of work, so the file has the order of all members' work. */
+    public record Shop(Path ledgers, String member) {
+
+        private static final long WORK_MILLIS = 700;
+
+        public void importOrder(Exchange exchange) throws IOException, InterruptedException {
+            work(exchange);
+        }
+
+        public void importReturn(Exchange exchange) throws IOException, InterruptedException {
+            work(exchange);
+        }
+
+        public void updateStock(Exchange exchange) throws IOException, InterruptedException {
+            work(exchange);
+        }
+
+        private void work(Exchange exchange) throws IOException, InterruptedException {
+            Path ledger = ledgers.resolve(exchange.getFromRouteId());
+            String work = member + " " + exchange.getProperty(RedlockConstants.FENCING_TOKEN) + " "
+                    + exchange.getMessage().getHeader(Exchange.FILE_NAME, "tick") + "\n";
+            Files.writeString(ledger, "begin " + work, StandardOpenOption.APPEND);
+            Thread.sleep(WORK_MILLIS);
+            Files.writeString(ledger, "end " + work, StandardOpenOption.APPEND);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+- beans:
+    - name: leadership
+      type: io.camelredlock.component.RedlockLeadershipPolicy
+
+- route:
+    id: orders
+    routePolicy: leadership
+    from:
+      uri: "master:orders:file:{{inbox}}/orders?move=done&initialDelay=0"
+      steps:
+        - to: "bean:shop?method=importOrder"
+
+- route:
+    id: returns
+    routePolicy: leadership
+    from:
+      uri: "master:returns:file:{{inbox}}/returns?move=done&initialDelay=0"
+      steps:
+        - to: "bean:shop?method=importReturn"
+
+- route:
+    id: stock
+    routePolicy: leadership
+    from:
+      uri: "master:stock:timer:stock?period=1000&delay=0"
+      steps:
+        - to: "bean:shop?method=updateStock"
