@@ -83,7 +83,7 @@ public final class Permits {
     private Optional<Lease> awaitPermit(LeaseRequest request) throws InterruptedException {
         CompletableFuture<Optional<Lease>> permit = acquireAsync(request, Runnable::run);
         try {
-            return permit.get().map(redlock.threadLocks()::watchForLoop);
+            return permit.get().map(this::watchForLoop);
         } catch (InterruptedException interrupted) {
             if (!permit.cancel(true) && !permit.isCompletedExceptionally()) {
                 permit.join().ifPresent(Lease::releaseAsync);
@@ -92,6 +92,14 @@ public final class Permits {
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
         }
+    }
+
+    /** A lease that a mock of the engine has answered stays as it is. */
+    private Lease watchForLoop(Lease permit) {
+        return Optional.ofNullable(redlock.threadLocks())
+                .map(thread -> thread.watchForLoop(permit))
+                .filter(permit::equals)
+                .orElse(permit);
     }
 
     /** Asynchronous {@link #acquire}, which completes the future on the executor. Cancel the future to stop waiting. */
