@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Callers that ask for one lock again as soon as they have released it, with default options and in virtual time. */
@@ -43,11 +44,16 @@ public final class BusyLock {
             int nodes, int members, int callersOfLast, double furtherMillis, double workMillis, int longPercent) {
 
         public BusyLock start(Engine others, Engine last) {
+            return start(others, last, RedlockOptions.UNLIMITED);
+        }
+
+        /** All callers have so many retries. */
+        public BusyLock start(Engine others, Engine last, int retryCount) {
             BusyLock lock = new BusyLock(this);
             for (int member = 1; member < members; member++) {
-                lock.join(others, 8, 0.5);
+                lock.join(others, 8, 0.5, retryCount);
             }
-            lock.join(last, callersOfLast, 0.5 + furtherMillis);
+            lock.join(last, callersOfLast, 0.5 + furtherMillis, retryCount);
             return lock;
         }
 
@@ -61,6 +67,7 @@ public final class BusyLock {
     private final Random random = new Random(1);
     private final List<Wait> waits = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
+    private final List<Function<LeaseRequest, CompletableFuture<Optional<Lease>>>> engines = new ArrayList<>();
     private final Load load;
     private final ModelCluster cluster;
     private final VirtualTime time;
@@ -75,7 +82,21 @@ public final class BusyLock {
 
     /** Lets a further member ask now and then with so many retries, and returns how often it got the lock. */
     public double percentWonBy(Engine engine, int retryCount) {
-        Supplier<CompletableFuture<Optional<Lease>>> acquire = connect(engine, 0.5, retryCount);
+        return percentWonBy(engine, request -> request.retryCount(retryCount));
+    }
+
+    /** The same, with any change to a request that waits for ever. */
+    public double percentWonBy(Engine engine, UnaryOperator<LeaseRequest> change) {
+        return percentWon(connect(engine, 0.5, change));
+    }
+
+    /** Lets a further caller of the last member ask now and then for the lock together with a free one. */
+    public double percentWonWithSecondName(Duration timeout) {
+        LeaseRequest both = request(Resource.lock(NAME), Resource.lock("other")).timeout(timeout);
+        return percentWon(() -> engines.get(engines.size() - 1).apply(both));
+    }
+
+    private double percentWon(Supplier<CompletableFuture<Optional<Lease>>> acquire) {
         int won = 0;
         for (int visit = 0; visit < 200; visit++) {
             time.pass(Duration.ofNanos(random.nextLong(2_000_000, 22_000_000)));
@@ -133,14 +154,16 @@ public final class BusyLock {
         return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(sorted.length - 1) * percentile / 100] / 1e6;
     }
 
-    private void join(Engine engine, int callers, double tripMillis) {
-        Supplier<CompletableFuture<Optional<Lease>>> acquire = connect(engine, tripMillis, RedlockOptions.UNLIMITED);
+    private void join(Engine engine, int callers, double tripMillis, int retryCount) {
+        Supplier<CompletableFuture<Optional<Lease>>> acquire =
+                connect(engine, tripMillis, request -> request.retryCount(retryCount));
         for (int caller = 0; caller < callers; caller++) {
             call(members, acquire);
         }
     }
 
-    private Supplier<CompletableFuture<Optional<Lease>>> connect(Engine engine, double tripMillis, int retryCount) {
+    private Supplier<CompletableFuture<Optional<Lease>>> connect(
+            Engine engine, double tripMillis, UnaryOperator<LeaseRequest> change) {
         int member = ++members;
         ClientClock clock = new ClientClock(time, 1);
         RedlockOptions options =
@@ -153,14 +176,19 @@ public final class BusyLock {
             link.checkEvery(options.maxTtl().dividedBy(4));
         }
         var acquire = engine.start(links, options, new Environment(clock, clock, Runnable::run, random, () -> {}));
-        LeaseRequest request = new LeaseRequest(
-                List.of(Resource.lock(NAME)),
-                options.ttl(),
+        engines.add(acquire);
+        LeaseRequest request = change.apply(request(Resource.lock(NAME)));
+        return () -> acquire.apply(request);
+    }
+
+    private static LeaseRequest request(Resource... resources) {
+        return new LeaseRequest(
+                List.of(resources),
+                RedlockOptions.defaults().ttl(),
                 LeaseRequest.FOREVER,
-                retryCount,
+                RedlockOptions.UNLIMITED,
                 false,
                 LeaseRequest.FOREVER);
-        return () -> acquire.apply(request);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The action records a failure.

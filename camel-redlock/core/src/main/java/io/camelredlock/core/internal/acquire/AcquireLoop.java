@@ -34,6 +34,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     private record Place(LocalWaitQueue queue, LocalWaitQueue.Turn turn) {}
 
     private final Timers timers;
+    private final String memberId;
     private final ReleaseNotifications notifications;
     private final RetryPlan plan;
     private final LeaseRequest request;
@@ -58,6 +59,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
             LeaseRequest request,
             Function<AcquireContext, CompletableFuture<AttemptResult>> attempt) {
         this.timers = nodes.timers();
+        this.memberId = nodes.options().memberId();
         this.notifications = notifications;
         this.plan = new RetryPlan(nodes, request.resources().get(0).space() == Resource.Space.LOCK);
         this.request = request;
@@ -225,15 +227,21 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     public void watching(int node) {
         serial.run(() -> {
             long pause = plan.afterWatching(node);
-            retryWithin(pause != RetryPlan.UNCHANGED && savesAttempts() ? pause + Streak.LONGEST_NANOS : pause);
+            retryWithin(pause != RetryPlan.UNCHANGED && savesAttempts(pause) ? pause + Streak.LONGEST_NANOS : pause);
         });
     }
 
     /** A caller that counts its attempts keeps them for the end of another member's streak, if it has the time. */
-    private boolean savesAttempts() {
+    private boolean savesAttempts(long pauseNanos) {
         return request.retryCount() != RedlockOptions.UNLIMITED
                 && isForOneLock()
-                && nanosLeft() > 10 * Streak.LONGEST_NANOS;
+                && mayMeetStreak()
+                && nanosLeft() > pauseNanos + 2 * Streak.LONGEST_NANOS;
+    }
+
+    /** Without this check, the callers of a member that has no rivals would pause before each hold. */
+    private boolean mayMeetStreak() {
+        return last == null || !memberId.equals(last.holder()) || (streak != null && streak.hasPassedLock());
     }
 
     @Override

@@ -21,7 +21,7 @@ final class LocalWaitQueue {
     /** What a waiter does when it has become the first. */
     interface Turn {
 
-        /** There is a streak if the waiter before it has won a single lock. */
+        /** There is a streak if the waiter before it has won a single lock, and no caller waits for that together with others. */
         void begin(@Nullable Streak streak);
     }
 
@@ -33,13 +33,29 @@ final class LocalWaitQueue {
 
     private final Map<List<Resource>, Line> lines = new HashMap<>();
 
+    /**
+     * In how many lines of several resources each resource is. Such a line shares the member's subscription, so no member leaves it a
+     * turn after a streak, and the line of the single lock would always be quicker.
+     */
+    private final Map<Resource, Integer> wantedWithOthers = new HashMap<>();
+
     /** Returns whether the waiter is the first. If not, {@code turn} runs when it has become the first. */
     boolean join(List<Resource> resources, Turn turn) {
         synchronized (lines) {
             Line line = lines.computeIfAbsent(
                     resources, key -> new Line(new LinkedHashSet<>(2), new InlineSerialExecutor()));
+            if (line.waiters().isEmpty()) {
+                countLine(resources, 1);
+            }
             line.waiters().add(turn);
             return line.waiters().size() == 1;
+        }
+    }
+
+    private void countLine(List<Resource> resources, int change) {
+        if (resources.size() > 1) {
+            resources.forEach(resource ->
+                    wantedWithOthers.merge(resource, change, (old, added) -> old + added == 0 ? null : old + added));
         }
     }
 
@@ -58,13 +74,15 @@ final class LocalWaitQueue {
             line = Objects.requireNonNull(lines.get(resources));
             if (line.waiters().size() == 1) {
                 lines.remove(resources);
+                countLine(resources, -1);
                 return;
             }
             boolean wasFirst = line.waiters().iterator().next() == turn;
             line.waiters().remove(turn);
             if (wasFirst) {
                 Turn first = line.waiters().iterator().next();
-                next = () -> first.begin(streak.get());
+                boolean mayStreak = !wantedWithOthers.containsKey(resources.get(0));
+                next = () -> first.begin(mayStreak ? streak.get() : null);
             }
         }
         if (next != null) {

@@ -88,6 +88,34 @@ class StreakTest {
                 .isGreaterThanOrEqualTo(leastPercent);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aCallerWithOneRetryAndAShortTimeoutGetsIn(int nodes) {
+        BusyLock lock = new BusyLock.Load(nodes, 1, 8, 0, 0.1, 0).start();
+
+        assertThat(lock.percentWonBy(
+                        BusyLock.Engine.TODAY, request -> request.retryCount(1).timeout(Duration.ofMillis(30))))
+                .isGreaterThan(90);
+    }
+
+    /** 0.7.0 reaches about 310 holds a second. */
+    @Test
+    void callersWithFewAttemptsDoNotWaitForAStreakOfTheirOwnMember() {
+        BusyLock lock = new BusyLock.Load(1, 1, 8, 0, 0.1, 0)
+                .start(BusyLock.Engine.TODAY, BusyLock.Engine.TODAY, 3)
+                .run(HOLDS);
+
+        assertThat(lock.holdsPerSecond()).isGreaterThan(280);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,2", "3,2", "1,3"})
+    void aCallerOfTwoNamesDoesNotStarveBesideTheLineOfItsMember(int nodes, int members) {
+        BusyLock lock = new BusyLock.Load(nodes, members, 8, 0, 0.1, 0).start();
+
+        assertThat(lock.percentWonWithSecondName(Duration.ofMillis(100))).isGreaterThan(98);
+    }
+
     @Test
     void theNextAttemptFollowsAQuietRelease() {
         Line line = new Line(UnaryOperator.identity());
