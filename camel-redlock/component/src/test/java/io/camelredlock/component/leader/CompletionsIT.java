@@ -11,6 +11,7 @@ import io.camelredlock.component.fixture.TestRoutes;
 import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.apache.camel.ProducerTemplate;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.SynchronizationAdapter;
@@ -63,6 +64,31 @@ final class CompletionsIT extends LeavingLeader {
 
         awaitEndOfLease();
         assertThat(journal.entries()).containsExactly("caller begins");
+    }
+
+    @Test
+    void aCopyThatIsSentAfterTheEndOfItsOriginalDoesNotCount() throws Exception {
+        CompletableFuture<Exchange> copy = new CompletableFuture<>();
+        a.context.getShutdownStrategy().setTimeout(PATIENCE.multipliedBy(2).toSeconds());
+        start(r -> {
+            r.from("direct:original").process(exchange -> copy.complete(exchange.copy()));
+            r.from("direct:audit")
+                    .routeId("work")
+                    .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
+                    .process(journal.step("audited"));
+        });
+        await().atMost(PATIENCE)
+                .until(() ->
+                        a.context.getRouteController().getRouteStatus("work").isStarted());
+        try (ProducerTemplate sender = a.context.createProducerTemplate()) {
+            sender.sendBody("direct:original", "order");
+            sender.send("direct:audit", copy.join());
+        }
+        assertThat(journal.entries()).containsExactly("audited");
+
+        end("disable");
+
+        awaitEndOfLease();
     }
 
     @ParameterizedTest

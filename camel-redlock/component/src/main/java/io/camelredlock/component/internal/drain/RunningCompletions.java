@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.drain;
 
+import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.engine.CallAwaitedAtStop;
 import io.camelredlock.component.internal.engine.CamelEngine;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Counts the exchanges that have left a clustered route, but whose completions still move a file or acknowledge a message.
  * Camel's counter of the route drops them before that. Thread-safe.
  *
- * <p>An exchange of the route's own consumer counts from its last step to its last completion. That of a calling route counts
+ * <p>An exchange of the route's own consumer counts from its last step to its last completion. That of a caller counts
  * only while its completions run, because its further steps are no work of this namespace. An Error makes Camel skip the remaining
  * completions, so an exchange counts for at most Camel's shutdown timeout, and only in the term in which it began.
  *
@@ -52,6 +53,10 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
     private final Route route;
     private final List<String> namespaces;
     private final LongSupplier clock;
+
+    /** A caller may send a copy whose unit of work has ended with its original, and runs no completion any more. */
+    private final boolean isCalled;
+
     private final Set<Terms> services = new CopyOnWriteArraySet<>();
 
     /** The oldest comes first. Guarded by this. */
@@ -63,6 +68,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         this.route = route;
         this.namespaces = namespaces;
         this.clock = clock;
+        this.isCalled = EndpointInspector.isOf(route.getEndpoint(), "direct", "kamelet");
     }
 
     /** Called before each start of the route's consumer. A restart keeps the route's advice, but drops its services. */
@@ -170,7 +176,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
             return;
         }
         LastCompletion last = new LastCompletion(term);
-        if (unit.routeStackLevel() <= 1) {
+        if (!isCalled && unit.routeStackLevel() <= 1) {
             unit.addSynchronization(last);
             begin(last);
         } else {
