@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -195,6 +196,17 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         importOneFileEach();
 
         assertThat(journal.entries()).containsAll(forEachShape("handled "));
+    }
+
+    @Test
+    void aRouteThatStoresItsPropertiesFindsOnlyItsOwn() throws Exception {
+        CompletableFuture<Map<String, Object>> stored = new CompletableFuture<>();
+        a.route(TestRoutes.of(r -> r.from("master:orders:timer:t?delay=0&repeatCount=1")
+                        .setProperty("order", r.constant(7))
+                        .process(exchange -> stored.complete(Map.copyOf(exchange.getProperties())))))
+                .start();
+
+        assertThat(stored).succeedsWithin(PATIENCE).isEqualTo(Map.of("order", 7));
     }
 
     @Test

@@ -5,12 +5,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.camel.OptionalLibraries;
-import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import io.camelredlock.component.internal.work.StepInProgress;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.AsyncProcessor;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
+import org.apache.camel.SafeCopyProperty;
 import org.apache.camel.spi.SynchronizationRouteAware;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +31,6 @@ import org.slf4j.LoggerFactory;
 final class PollerErrorGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(PollerErrorGuard.class);
-    private static final ProtectedExchangeProperty<PollerErrorGuard> CURRENT =
-            new ProtectedExchangeProperty<>("CamelRedlockErrorGuard");
 
     private static final boolean HAS_VAVR = OptionalLibraries.has("io.vavr.control.Try");
 
@@ -52,7 +50,7 @@ final class PollerErrorGuard {
 
     static boolean run(
             Route source, StepInProgress.Kind kind, AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
-        PollerErrorGuard outer = CURRENT.get(exchange);
+        PollerErrorGuard outer = Current.of(exchange);
         Error earlier = outer == null ? null : outer.error();
         if (earlier != null && !ErrorHandlerDetection.isInCompletion(exchange)) {
             failPastHandlers(exchange, earlier);
@@ -63,9 +61,9 @@ final class PollerErrorGuard {
             return step.process(exchange, callback); // Camel's transaction catches an Error by itself
         }
         PollerErrorGuard guard = new PollerErrorGuard(kind, exchange.getExchangeId());
-        CURRENT.set(exchange, guard);
+        Current.set(exchange, guard);
         return StepErrorGuard.run(step, exchange, (same, thrown) -> guard.keep(thrown), sync -> {
-            CURRENT.set(exchange, outer);
+            Current.set(exchange, outer);
             Error failure = guard.end();
             if (failure != null) {
                 failPastHandlers(exchange, failure);
@@ -79,12 +77,12 @@ final class PollerErrorGuard {
     }
 
     static boolean isAround(Exchange exchange) {
-        return CURRENT.get(exchange) != null;
+        return Current.of(exchange) != null;
     }
 
     /** Fails the step that the exchange is in, or that has made it. Returns false if no guard waits for that step. */
     static boolean failStepOf(Exchange exchange, Error failure) {
-        PollerErrorGuard guard = CURRENT.get(exchange);
+        PollerErrorGuard guard = Current.of(exchange);
         return guard != null && !exchange.isTransacted() && guard.takeFrom(exchange, failure);
     }
 
@@ -140,6 +138,32 @@ final class PollerErrorGuard {
             } catch (RuntimeException | Error ofHandler) {
                 LOG.warn("The uncaught-exception handler of thread '{}' has failed", thread.getName(), ofHandler);
             }
+        }
+    }
+
+    /**
+     * The guard of the step that an exchange is in. It is no ordinary property, because a route that uses none of our
+     * features may serialize all of those.
+     */
+    private record Current(@Nullable PollerErrorGuard guard) implements SafeCopyProperty {
+
+        private static final String NAME = "CamelRedlockErrorGuard";
+
+        /** Camel passes a missing value to the type converter, which a stopped context no longer has. */
+        static @Nullable PollerErrorGuard of(Exchange exchange) {
+            Current current = exchange.getContext().getTypeConverter() == null
+                    ? null
+                    : exchange.getExchangeExtension().getSafeCopyProperty(NAME, Current.class);
+            return current == null ? null : current.guard();
+        }
+
+        static void set(Exchange exchange, @Nullable PollerErrorGuard guard) {
+            exchange.getExchangeExtension().setSafeCopyProperty(NAME, new Current(guard));
+        }
+
+        @Override
+        public SafeCopyProperty safeCopy() {
+            return this;
         }
     }
 
