@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * An engine with thread pools from Camel, shared by all namespaces.
  *
- * <p>Listeners, event notifiers, probes and routes each have their own pool: they may block, which must not delay extensions,
+ * <p>Listeners, event notifiers, probes, watches and routes each have their own pool: they may block, which must not delay extensions,
  * callbacks or each other. The application's code never runs on the one timer thread.
  */
 public final class CamelEngine {
@@ -49,6 +49,7 @@ public final class CamelEngine {
     private final Executor events;
     private final Executor routes;
     private final Executor probes;
+    private final Executor watches;
     private final ScheduledExecutorService timers;
     private final Optional<EmbeddedRedis> embedded;
     private final Redlock redlock;
@@ -66,6 +67,7 @@ public final class CamelEngine {
         pools.addAll(List.of(timers, callbacks));
         listeners = executor(owner, "RedlockListeners", LISTENER_THREADS, LISTENER_THREADS);
         events = executor(owner, "RedlockEvents", 1, 1);
+        watches = executor(owner, "RedlockWatches", PROBE_THREADS, Integer.MAX_VALUE);
         routes = executor(owner, "RedlockRoutes", ROUTE_THREADS, Integer.MAX_VALUE);
         probes = executor(owner, "RedlockProbes", PROBE_THREADS, Integer.MAX_VALUE);
         try {
@@ -172,6 +174,15 @@ public final class CamelEngine {
             probes.execute(task);
         } catch (RejectedExecutionException closed) {
             LOG.debug("Probe not started: the engine is closed");
+        }
+    }
+
+    /** Like {@link #probe}, for a task that recurs and may be slow each time. No drain queues behind such tasks. */
+    public void watch(Runnable task) {
+        try {
+            watches.execute(task);
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("Watch not started: the engine is closed");
         }
     }
 

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>Afterwards the rule makes the member a last resort. The timer thread only triggers the looks at the routes. They ask
- * the application's consumers, so they run on probe threads, and a health check that hangs hides no stuck route. The
+ * the application's consumers, so they run on other threads, and a slow health check delays no drain and hides no stuck route. The
  * election calls the methods that concern a drain under its lock. Thread-safe.
  */
 public final class LeaderFitness {
@@ -107,7 +107,7 @@ public final class LeaderFitness {
     public void trigger() {
         boolean holds = election.term() != 0;
         if (holds || watchedTerm != 0) {
-            failureLooks.signal(engine::probe);
+            failureLooks.signal(engine::watch);
         }
         if (!leftBehind.isEmpty() || (holds && !progresses().isEmpty())) {
             hangLooks.signal(engine::probe);

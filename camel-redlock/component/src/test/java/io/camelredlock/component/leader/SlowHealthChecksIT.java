@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.leader;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.camel.Route;
+import org.apache.camel.health.HealthCheckResultBuilder;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.impl.health.AbstractHealthCheck;
+import org.apache.camel.support.DefaultConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A leader calls the health checks of its consumers, which may each ask a distant server. */
+@Tag("slow")
+final class SlowHealthChecksIT extends LeavingLeader {
+
+    private static final int SOURCES = 32;
+
+    private final AtomicInteger checks = new AtomicInteger();
+
+    @Test
+    void aHandOverDoesNotQueueBehindThem() throws Exception {
+        a.service.setResignWhenFailing(30_000); // The leader then calls each check once a second.
+        start(r -> {
+            r.from("direct:orders")
+                    .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
+                    .log("works");
+            for (int i = 0; i < SOURCES; i++) {
+                r.from("direct:source" + i)
+                        .routePolicy(ClusteredRoutePolicy.forNamespace("source" + i))
+                        .log("works");
+            }
+        });
+        for (Route route : a.context.getRoutes()) {
+            await().pollDelay(0, TimeUnit.SECONDS)
+                    .atMost(PATIENCE)
+                    .until(() -> a.context
+                            .getRouteController()
+                            .getRouteStatus(route.getRouteId())
+                            .isStarted());
+            ((DefaultConsumer) route.getConsumer()).setHealthCheck(new SlowCheck());
+        }
+        await().atMost(PATIENCE).until(() -> checks.get() >= SOURCES / 2);
+
+        int before = checks.get();
+        end("disable");
+        awaitEndOfLease();
+
+        assertThat(checks.get() - before).as("checks during the hand-over").isLessThan(SOURCES * 3 / 2);
+    }
+
+    private final class SlowCheck extends AbstractHealthCheck {
+
+        SlowCheck() {
+            super("source");
+            setCamelContext(a.context);
+        }
+
+        @Override
+        protected void doCall(HealthCheckResultBuilder builder, Map<String, Object> options) {
+            checks.incrementAndGet();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(400));
+            builder.up();
+        }
+    }
+}
