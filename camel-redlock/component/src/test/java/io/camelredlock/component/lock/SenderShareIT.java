@@ -8,6 +8,8 @@ import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.core.LeaseLostException;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Exchange;
+import org.apache.camel.impl.engine.PooledExchangeFactory;
+import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,21 @@ final class SenderShareIT extends SendingRoutes {
         call(START);
 
         assertStory("held", "free");
+    }
+
+    @Test
+    void pooledPartsLeaveNoLeaseBehind() throws Exception {
+        locks.context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
+        locks.context.getCamelContextExtension().setProcessorExchangeFactory(new PooledProcessorExchangeFactory());
+        start(r -> r.from("timer:batches?repeatCount=3&period=1&delay=0&synchronous=true")
+                .split(r.constant("a,b"), ",")
+                .to(step)
+                .process(this::note)
+                .to("seda:audit"));
+
+        until(() -> sent.size() == 6);
+
+        assertStory();
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
+import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.transaction.OrderedCompletion;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * the sender                                             its share
  * ends                                                   ends, or goes to {@link KeptLocks} until the commit
  * is a copy made by code, and leaves its route           the same, because its unit of work may have ended long before
+ * is a pooled part of a split                            ends at the send, because Camel may never complete that part
  * runs a release step                                    ends, unless its transaction needs it
  * asks for the lock again, polls a queue, or hands on
  *   another lock                                         ends, because the sender makes way
@@ -85,10 +87,24 @@ final class LockSender {
      * has ended, nothing would end the shares. If it has not, the original may be waiting for another copy that needs the lock.
      */
     void afterSend(Exchange sender, Consumer<Exchange> endShares) {
-        if (!shares.isEmpty() && lineage.exchangeId().equals(sender.getExchangeId()) && isCodesCopy(sender)) {
+        if (shares.isEmpty() || !lineage.exchangeId().equals(sender.getExchangeId())) {
+            return;
+        }
+        if (isPooledPart(sender)) {
+            endShares.accept(sender);
+        } else if (isCodesCopy(sender)) {
             sender.getExchangeExtension()
                     .addOnCompletion(new ExchangeEndReporter(OrderedCompletion.LOCKS_END, lineage, true, endShares));
         }
+    }
+
+    /** Camel does not complete a part that it has taken from its pool, so only the queue can release its locks. */
+    private static boolean isPooledPart(Exchange sender) {
+        return ExchangeCopyKinds.isPart(sender)
+                && sender.getContext()
+                        .getCamelContextExtension()
+                        .getProcessorExchangeFactory()
+                        .isPooled();
     }
 
     /** The lineage knows no original that had nothing to do with locks. Camel's own copies keep its id, or name it. */
