@@ -6,6 +6,8 @@ import io.camelredlock.benchmarks.routes.Application;
 import io.camelredlock.benchmarks.routes.GuardedRoutes;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,7 +102,7 @@ final class HotKey {
 
     private void measure(FaultProxy link) {
         Report report = new Report("hot-key");
-        ROUTES.forEach(route -> turn(route, MEMBERS, CALLERS)); // opens the connections
+        awaitQuietCompiler();
         for (int count = 1; count <= MEMBERS; count++) {
             compete(count, CALLERS, report);
         }
@@ -109,9 +111,24 @@ final class HotKey {
         report.print();
     }
 
+    /** The new members and their link give the JIT compiler work again, which takes a core from the callers. */
+    private void awaitQuietCompiler() {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        double share = 1;
+        for (int round = 0; share > 0.1 && round < scale.pick(1, 30); round++) {
+            long compiled = compiler.getTotalCompilationTime();
+            long start = System.nanoTime();
+            for (int count : new int[] {1, MEMBERS}) {
+                ROUTES.forEach(route -> turn(route, count, CALLERS));
+            }
+            share = (compiler.getTotalCompilationTime() - compiled) * 1e6 / (System.nanoTime() - start);
+        }
+        System.out.println("The JIT compiler now works " + Math.round(100 * share) + " % of the time.");
+    }
+
     private void compete(int count, int callers, Report report) {
         Map<String, List<Turn>> turns = new LinkedHashMap<>();
-        for (int round = 0; round < scale.pick(1, 5); round++) {
+        for (int round = 0; round < scale.pick(1, 7); round++) {
             ROUTES.forEach(route ->
                     turns.computeIfAbsent(route, first -> new ArrayList<>()).add(turn(route, count, callers)));
         }
