@@ -54,6 +54,7 @@ final class HandOver {
             return;
         }
         List<RouteGroup> groups = ours(Service.REDLOCK, 1, 1);
+        int engines = groups.size();
         groups.addAll(theirs());
         startLeaders(groups, 1);
         Map<String, Samples> stops = new LinkedHashMap<>();
@@ -61,11 +62,13 @@ final class HandOver {
         int rounds = scale.pick(1, 7);
         for (int round = 0; parts.contains("stop") && round < rounds; round++) {
             addFollowers(groups);
-            stopLeaders(groups.subList(0, 1), stops);
+            for (RouteGroup engine : groups.subList(0, engines)) {
+                stopLeaders(List.of(engine), stops);
+            }
             // The others mostly wait, so they share their turn. The rounds cover the period in which the file lock is
             // polled.
             Thread.sleep(FILE_LOCK_PERIOD_MILLIS * round / rounds);
-            stopLeaders(groups.subList(1, groups.size()), stops);
+            stopLeaders(groups.subList(engines, groups.size()), stops);
         }
         for (int round = 0; parts.contains("crash") && round < scale.pick(1, 3); round++) {
             addFollowers(groups);
