@@ -82,7 +82,9 @@ final class DurableSubscription implements Source {
         return tap(Session.class, session, (method, call) -> {
             Integer item = method.matches("commit|rollback") ? uncommitted.remove(member) : null;
             if (item != null && method.equals("commit") && partner.acknowledge(member, item) && partner.has(item + 1)) {
-                publish(item + 1);
+                // At a stop, Spring interrupts a commit that outlasts the receive timeout, as one with this connection
+                // could.
+                new Thread(() -> publish(item + 1)).start();
             }
             return call.call();
         });
