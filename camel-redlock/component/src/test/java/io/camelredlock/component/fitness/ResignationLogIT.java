@@ -37,7 +37,7 @@ final class ResignationLogIT extends WatchedMembers {
                     .filteredOn(line -> line.matches(".*WARN.*(LeaderFitness|PrivateFields).*"))
                     .singleElement()
                     .asString()
-                    .contains("hands 'orders' over because route work has been failing")
+                    .contains("leaves 'orders' to another member because route work has been failing")
                     .doesNotContain(FlakyDatabase.SECRET);
         }
     }

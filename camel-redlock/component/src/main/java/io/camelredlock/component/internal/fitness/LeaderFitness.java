@@ -265,7 +265,7 @@ public final class LeaderFitness {
         failedTerm = isMove && rule.wantsOut() ? election.term() : -1;
         if (failedTerm >= 0) {
             LOG.warn(
-                    "This member hands '{}' over {}. For a while it leads again only if no other member does",
+                    "This member leaves '{}' to another member {}. For a while it leads again only if no other member does",
                     name(),
                     failure);
             engine.counters().count(FeatureCounters.Event.FAILING, election.namespace());
