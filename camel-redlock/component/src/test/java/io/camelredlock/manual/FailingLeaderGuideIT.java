@@ -52,4 +52,21 @@ final class FailingLeaderGuideIT {
             main.stop();
         }
     }
+
+    @Test
+    void aPolicyFromPropertiesReadsItsLimitAsADuration() {
+        Main main = new Main();
+        main.setInitialProperties(Map.of(
+                "camel.beans.leadership",
+                "#class:" + RedlockLeadershipPolicy.class.getName(),
+                "camel.beans.leadership.resignWhenStuck",
+                "5m"));
+        main.start();
+        try {
+            assertThat(main.lookup("leadership", RedlockLeadershipPolicy.class).getResignWhenStuck())
+                    .isEqualTo(300_000);
+        } finally {
+            main.stop();
+        }
+    }
 }

@@ -12,6 +12,8 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.recipes.Permits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +104,26 @@ final class SenderMakesWayIT extends SendingRoutes {
             assertThat(taken.isValid()).isTrue();
         }
         sending.get();
+    }
+
+    /** No sender can make way while it waits for a thread, so the manual advises a release step. */
+    @ParameterizedTest
+    @ValueSource(strings = {"direct:pool", "seda:worker?waitForTaskToComplete=Always"})
+    void sendersThatReleaseCanAskAgainOnOneSharedThread(String worker) throws Exception {
+        start(r -> {
+            r.from(START).to(step, "seda:note", release, worker);
+            r.from("seda:note").setBody(r.constant("noted"));
+            r.from("direct:pool").threads(1, 1).to(ASK);
+            r.from("seda:worker").to(ASK);
+            addAsking(r, "use", name);
+        });
+
+        List<CompletableFuture<Exchange>> senders = IntStream.range(0, 6)
+                .mapToObj(sender -> locks.template().asyncSend(START, exchange -> {}))
+                .toList();
+
+        assertThat(senders)
+                .allSatisfy(sender -> assertThat(sender.get().getException()).isNull());
     }
 
     @Test
