@@ -62,6 +62,8 @@
     <argLine>-XX:TieredStopAtLevel=1</argLine>
     <!-- -Dslow adds the tests with these tags. -->
     <excludedGroups>slow,camel-contract</excludedGroups>
+    <!-- Error Prone skips the folders with this path. The gate uses it to check the tests on their own. -->
+    <lint.unchecked>generated</lint.unchecked>
     <!-- The tests provoke thousands of warnings. Their output goes to the reports under target. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
@@ -738,7 +740,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(generated|generated-sources|generated-test-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(generated|generated-sources|generated-test-sources|${lint.unchecked})/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.children="append">
                   <path>

@@ -16,6 +16,8 @@
   <properties>
     <!-- The starter has no public types. Its Javadoc describes the auto-configurations. -->
     <javadoc.show>package</javadoc.show>
+    <!-- These tests mostly wait, and many read the log of their JVM. -->
+    <it.forks>2</it.forks>
     <shedlock.version>6.10.0</shedlock.version>
   </properties>
 

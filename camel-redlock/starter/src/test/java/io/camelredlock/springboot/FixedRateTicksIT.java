@@ -37,6 +37,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** {@link OncePerTick} on methods with a fixed rate, and members that stop while such a method runs. */
 @Tag("slow")
+@Tag("lengthy")
 @Tag("camel-contract")
 final class FixedRateTicksIT {
 

@@ -39,6 +39,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** The probes of an application that does not configure them. */
 @Tag("slow")
+@Tag("lengthy")
 final class SpringBootHealthIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

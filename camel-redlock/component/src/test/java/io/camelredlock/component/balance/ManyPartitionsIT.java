@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The service looks at each route a fixed number of times, however many namespaces there are. */
 @Tag("slow")
+@Tag("lengthy")
 final class ManyPartitionsIT extends TwoMembers {
 
     private static final int PARTITIONS = 200;

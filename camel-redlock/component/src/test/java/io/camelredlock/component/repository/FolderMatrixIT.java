@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * shape and ending, whose name says how its route runs and how its first attempt ends.
  */
 @Tag("slow")
+@Tag("lengthy")
 @Tag("camel-contract")
 final class FolderMatrixIT extends TwoOnceMembers {
 

@@ -37,6 +37,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** A key is marked only if the effect of its work stands: in transactions, retries and batches. */
 @Tag("camel-contract")
 @Tag("slow")
+@Tag("lengthy")
 final class KeysAndTransactionsIT extends TwoOnceMembers {
 
     @RegisterExtension

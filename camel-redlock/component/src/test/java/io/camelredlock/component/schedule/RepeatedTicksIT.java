@@ -38,6 +38,7 @@ import org.quartz.spi.OperableTrigger;
 /** Ticks that no scheduler fires again: those that were cut off, missed or asked for. */
 @Tag("camel-contract")
 @Tag("slow")
+@Tag("lengthy")
 final class RepeatedTicksIT extends TwoTickingContexts {
 
     @RegisterExtension

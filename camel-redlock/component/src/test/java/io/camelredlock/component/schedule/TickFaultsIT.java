@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Ticks while leases are lost, Redis fails and members stop. */
 @Tag("slow")
+@Tag("lengthy")
 final class TickFaultsIT extends TwoTickingContexts {
 
     @RegisterExtension

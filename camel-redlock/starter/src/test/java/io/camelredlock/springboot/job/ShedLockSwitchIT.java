@@ -28,6 +28,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * so for it a night lasts as long as its key, and each further firing stands for a member that is late.
  */
 @Tag("slow")
+@Tag("lengthy")
 final class ShedLockSwitchIT {
 
     private static final String EVERY_SECOND = "report.cron=* * * * * *";

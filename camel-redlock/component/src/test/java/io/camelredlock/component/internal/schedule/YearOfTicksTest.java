@@ -26,6 +26,7 @@ import org.quartz.CronExpression;
 
 /** A year of the firings of Quartz and Spring in virtual time, with a punctual, a late and a paused member. */
 @Tag("slow")
+@Tag("lengthy")
 final class YearOfTicksTest {
 
     @ParameterizedTest
