@@ -83,7 +83,7 @@ final class PlannedFailOverIT {
             await().atMost(PATIENCE)
                     .until(() -> sentinel.ask(jedis -> jedis.sentinelReplicas("mymaster"))
                             .get(0)
-                            .get("flags")
+                            .getOrDefault("flags", "")
                             .contains("s_down"));
 
             assertThat(startScript(nodes, master).awaitExit()).isOne();
