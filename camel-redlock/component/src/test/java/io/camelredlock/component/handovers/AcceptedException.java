@@ -51,7 +51,7 @@ enum AcceptedException {
                         && switch (fault) {
                             case DONE_TWICE -> true;
                             case LOST -> flow.worksAfterAcknowledgement();
-                            case TWO_AT_ONCE -> flow == Flow.WIRE_TAP;
+                            case TWO_AT_ONCE -> flow == Flow.WIRE_TAP && !cell.isMaster();
                         };
         };
     }

@@ -12,6 +12,7 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.model.OnCompletionDefinition;
 import org.apache.camel.model.ToDefinition;
+import org.apache.camel.support.ScheduledPollEndpoint;
 import org.apache.camel.util.StringHelper;
 
 /**
@@ -72,7 +73,15 @@ public final class UnawaitedWork {
     private boolean isDrained(OutlineStep step, RouteOutline outline) {
         return isInNamespace(outline.route())
                 && RouteNamespaces.stopsWithLeadership(outline.route())
-                && outline.root().nested().anyMatch(step::equals);
+                && outline.root().nested().anyMatch(step::equals)
+                && (!step.is("wireTap") || isSuspendable(outline.route()));
+    }
+
+    /** Any other consumer may stop at once, and the drain then misses the tap. It does not exist before the start, so we cannot ask it. */
+    private static boolean isSuspendable(Route route) {
+        Endpoint from = EndpointInspector.sourceOf(route.getEndpoint());
+        return from instanceof ScheduledPollEndpoint
+                || EndpointInspector.isOf(from, "timer", "direct", "seda", "jms", "kafka");
     }
 
     private boolean isQueue(OutlineStep.Target target) {
