@@ -17,7 +17,7 @@
     <!-- The starter has no public types. Its Javadoc describes the auto-configurations. -->
     <javadoc.show>package</javadoc.show>
     <!-- These tests mostly wait, and many read the log of their JVM. -->
-    <it.forks>2</it.forks>
+    <it.forks>3</it.forks>
     <shedlock.version>6.10.0</shedlock.version>
   </properties>
 

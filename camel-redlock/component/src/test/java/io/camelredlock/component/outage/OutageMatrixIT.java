@@ -40,6 +40,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("reads the log, and keeps hundreds of threads busy")
 @Tag("outages")
 @Tag("slow")
+@Tag("lengthy")
 class OutageMatrixIT {
 
     @RegisterExtension

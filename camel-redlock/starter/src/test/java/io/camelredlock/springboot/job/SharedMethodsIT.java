@@ -42,6 +42,7 @@ import org.springframework.util.Assert;
 
 /** How members share the ticks of {@code @Scheduled} methods, and what that costs their schedulers. */
 @Tag("slow")
+@Tag("lengthy")
 final class SharedMethodsIT {
 
     private static final String SHORT_TTL = "camel.cluster.redlock.ttl=2s";
