@@ -18,14 +18,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.camel.AggregationStrategy;
 import org.apache.camel.Exchange;
+import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
+import org.apache.camel.Route;
 import org.apache.camel.builder.Builder;
 import org.apache.camel.builder.DeadLetterChannelBuilder;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.spi.Policy;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
+import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -199,6 +204,56 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     }
 
     @Test
+    void aPolicyOfTheApplicationStillCatchesTheError() throws Exception {
+        Policy catching = policy(this::catching);
+        shapes.put("oneStep", route -> route.policy(catching).process(this::work));
+        shapes.put(
+                "steps",
+                route ->
+                        route.policy(catching).log("before").process(this::work).process(handler));
+        shapes.put("called", route -> route.policy(catching).to("direct:work"));
+        shapes.put(
+                "split",
+                route -> route.policy(catching).split(Builder.constant("1,2")).process(this::work));
+        shapes.put(
+                "nested",
+                route -> route.policy(catching).policy(policy(this::blocking)).process(this::work));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("caught "));
+    }
+
+    @Test
+    void anInterceptorOfTheApplicationStillCatchesTheError() throws Exception {
+        interceptWith(step -> new DelegateAsyncProcessor(catching(step)));
+        shapes.put("step", route -> route.process(this::work));
+        shapes.put("called", route -> route.to("direct:work"));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("caught "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFileSurvivesPoliciesAndInterceptorsThatCatchNothing(boolean interceptorBlocks) throws Exception {
+        interceptWith(step -> new DelegateAsyncProcessor(interceptorBlocks ? blocking(step) : step));
+        shapes.put("none", route -> route.to("direct:work"));
+        shapes.put("blocking", route -> route.policy(policy(this::blocking)).to("direct:work"));
+        shapes.put(
+                "asynchronous",
+                route -> route.policy(policy(DelegateAsyncProcessor::new)).to("direct:work"));
+        shapes.put(
+                "otherThread",
+                route -> route.policy(policy(this::blocking)).threads(1).process(this::work));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("worked "));
+    }
+
+    @Test
     void aRouteThatStoresItsPropertiesFindsOnlyItsOwn() throws Exception {
         CompletableFuture<Map<String, Object>> stored = new CompletableFuture<>();
         a.route(TestRoutes.of(r -> r.from("master:orders:timer:t?delay=0&repeatCount=1")
@@ -221,6 +276,36 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
                 .start();
 
         await().atMost(PATIENCE).until(() -> timer.get() != null && !timer.get().isAlive());
+    }
+
+    private Processor catching(Processor steps) {
+        return exchange -> {
+            try {
+                steps.process(exchange);
+            } catch (StackOverflowError expected) {
+                journal.write("caught " + exchange.getFromRouteId());
+            }
+        };
+    }
+
+    private Processor blocking(Processor steps) {
+        return steps::process;
+    }
+
+    private static Policy policy(UnaryOperator<Processor> wrapper) {
+        return new Policy() {
+            @Override
+            public void beforeWrap(Route route, NamedNode definition) {}
+
+            @Override
+            public Processor wrap(Route route, Processor steps) {
+                return wrapper.apply(steps);
+            }
+        };
+    }
+
+    private void interceptWith(UnaryOperator<Processor> wrapper) {
+        a.context.getCamelContextExtension().addInterceptStrategy((context, node, step, next) -> wrapper.apply(step));
     }
 
     private List<String> forEachShape(String prefix) {

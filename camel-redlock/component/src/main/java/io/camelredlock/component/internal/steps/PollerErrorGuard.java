@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * each copy that the step makes. A guard that has an Error begins no further step inside its own. When its step ends, it
  * fails the exchange whatever the step has made of it, and gives the Error to the guard around it. The last one reports it.
  *
+ * <p>A Policy or an interceptor that blocks until its steps end may catch the Error in plain Camel. So the Error is
+ * {@linkplain #throwToWaitingCaller thrown again} at such code, while the guard around it can still catch what it lets through.
+ *
  * <p>Exchanges that {@link StepErrorGuard} watches do not come here: their error handlers see an Error.
  */
 final class PollerErrorGuard {
@@ -36,6 +39,9 @@ final class PollerErrorGuard {
 
     private final StepInProgress.Kind kind;
     private final String exchangeId;
+
+    /** The thread that has called the step, until that call returns. */
+    private volatile @Nullable Thread caller = Thread.currentThread();
 
     @GuardedBy("this")
     private boolean ended;
@@ -62,7 +68,7 @@ final class PollerErrorGuard {
         }
         PollerErrorGuard guard = new PollerErrorGuard(kind, exchange.getExchangeId());
         Current.set(exchange, guard);
-        return StepErrorGuard.run(step, exchange, (same, thrown) -> guard.keep(thrown), sync -> {
+        AsyncCallback afterStep = sync -> {
             Current.set(exchange, outer);
             Error failure = guard.end();
             if (failure != null) {
@@ -73,7 +79,24 @@ final class PollerErrorGuard {
                 }
             }
             callback.done(sync);
-        });
+        };
+        try {
+            return StepErrorGuard.run(step, exchange, (same, thrown) -> guard.keep(thrown), afterStep);
+        } finally {
+            guard.caller = null;
+        }
+    }
+
+    /** Throws the Error of a step that has just ended, if this thread is still in the call of the step around it. */
+    static void throwToWaitingCaller(Exchange exchange) {
+        PollerErrorGuard guard = exchange.getExchangeExtension().isRedeliveryExhausted() ? Current.of(exchange) : null;
+        Error failure = guard != null && Thread.currentThread().equals(guard.caller) ? guard.giveBack() : null;
+        if (failure != null) {
+            exchange.setException(null);
+            exchange.getExchangeExtension().setRedeliveryExhausted(false);
+            exchange.setRouteStop(false);
+            throw failure;
+        }
     }
 
     static boolean isAround(Exchange exchange) {
@@ -111,6 +134,12 @@ final class PollerErrorGuard {
     /** Null after the step, because a copy that outlives it may have the work of other exchanges, as in an aggregator. */
     private synchronized @Nullable Error error() {
         return ended ? null : error;
+    }
+
+    private synchronized @Nullable Error giveBack() {
+        Error failure = error();
+        error = null;
+        return failure;
     }
 
     private synchronized @Nullable Error end() {

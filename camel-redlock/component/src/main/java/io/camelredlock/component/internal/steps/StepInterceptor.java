@@ -14,6 +14,7 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
+import org.apache.camel.model.PolicyDefinition;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.processor.RollbackProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
@@ -72,9 +73,10 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
                 .map(NamedNode::getShortName)
                 .toList();
         if (order == HIGHEST) {
-            return target instanceof StepWrapper
+            Processor guarded = target instanceof StepWrapper
                     ? target
                     : new GuardedStep(context, definition, path, plain, target, warned);
+            return definition.getParent() instanceof PolicyDefinition ? new StepOfPolicy(guarded) : guarded;
         }
         Processor step = path.get(0).equals("circuitBreaker") && !path.contains("onException")
                 ? new CircuitBreakerSteps(target)
@@ -89,6 +91,25 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
         boolean mayMarkRollback =
                 plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;
         return mayMarkRollback ? new TransactedStep.InnerStep(step) : step;
+    }
+
+    /** Lets the Policy around a step catch the step's Error, which {@link PollerErrorGuard} has kept from it. Thread-safe. */
+    private static final class StepOfPolicy extends StepWrapper {
+
+        StepOfPolicy(Processor step) {
+            super(step);
+        }
+
+        @Override
+        public boolean process(Exchange exchange, AsyncCallback callback) {
+            if (!PollerErrorGuard.isAround(exchange)) {
+                return processor.process(exchange, callback);
+            }
+            return processor.process(exchange, done -> {
+                PollerErrorGuard.throwToWaitingCaller(exchange);
+                callback.done(done);
+            });
+        }
     }
 
     /**
