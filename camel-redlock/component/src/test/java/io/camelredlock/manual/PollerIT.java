@@ -36,10 +36,8 @@ final class PollerIT {
 
     @Test
     void theLeaderPollsAloneAndTheOtherMemberTakesOver() throws Exception {
-        JdbcDataSource shop = new JdbcDataSource();
-        shop.setURL("jdbc:h2:mem:poller;DB_CLOSE_DELAY=-1");
+        DataSource shop = shop("poller");
         JdbcTemplate sql = new JdbcTemplate(shop);
-        sql.execute("create table orders (id int primary key, done boolean default false)");
         try (RedisNodes redis = RedisNodes.start(1);
                 CamelContext first = member("first", redis, shop);
                 CamelContext second = member("second", redis, shop)) {
@@ -58,10 +56,8 @@ final class PollerIT {
 
     @Test
     void onePolicyInYamlGivesEachRouteTheTokenOfItsNamespace() throws Exception {
-        JdbcDataSource shop = new JdbcDataSource();
-        shop.setURL("jdbc:h2:mem:poller-in-yaml;DB_CLOSE_DELAY=-1");
+        DataSource shop = shop("poller-in-yaml");
         JdbcTemplate sql = new JdbcTemplate(shop);
-        sql.execute("create table orders (id int primary key, done boolean default false)");
         Map<String, Object> tokens = new ConcurrentHashMap<>();
         try (RedisNodes redis = RedisNodes.start(1);
                 CamelContext camel = new DefaultCamelContext()) {
@@ -85,6 +81,13 @@ final class PollerIT {
                 cluster.releaseView(view);
             }
         }
+    }
+
+    private static DataSource shop(String name) {
+        JdbcDataSource shop = new JdbcDataSource();
+        shop.setURL("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1");
+        new JdbcTemplate(shop).execute("create table orders (id int primary key, done boolean default false)");
+        return shop;
     }
 
     private void deliver(int order, JdbcTemplate sql) throws Exception {

@@ -9,7 +9,7 @@ import org.apache.camel.health.HealthCheck;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
 
-/** What health says before Camel has started the cluster service. */
+/** Checks the description of health before Camel has started the cluster service. */
 final class EngineHealthTest {
 
     @Test

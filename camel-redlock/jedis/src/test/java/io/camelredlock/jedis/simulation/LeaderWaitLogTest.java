@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What the successor of a leader logs about its wait. */
+/** Checks the lines that the successor of a leader logs about its wait. */
 @Isolated("captures the log")
 class LeaderWaitLogTest {
 

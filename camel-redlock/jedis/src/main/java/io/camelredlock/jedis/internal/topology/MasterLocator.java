@@ -35,7 +35,7 @@ public interface MasterLocator {
         return "";
     }
 
-    /** What the log and the fail-over check append to {@link #failoverWarning}. The node's remark leaves it out. */
+    /** Returns the advice that the log and the fail-over check append to {@link #failoverWarning}. The node's remark leaves it out. */
     default String failoverAdvice() {
         return "";
     }
