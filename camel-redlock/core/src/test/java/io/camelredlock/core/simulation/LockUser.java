@@ -33,6 +33,7 @@ final class LockUser implements SimulatedClient.Work {
     private final boolean extendsOften;
     private final List<Lease> held = new ArrayList<>();
     private boolean last;
+    private int grantsInBursts;
     private String missing = "";
 
     /** Always requests these locks. {@link #LOCK} stands for the present lock of the world. */
@@ -71,7 +72,13 @@ final class LockUser implements SimulatedClient.Work {
         });
     }
 
+    @Override
+    public int grantsInBursts() {
+        return grantsInBursts;
+    }
+
     private void holdBriefly(Lease lease) {
+        grantsInBursts++;
         world.referee().granted(Claim.of(lease), process.clock(), memberId());
         process.later(
                 () -> {

@@ -94,9 +94,12 @@ final class Recovery {
         List<String> missing = missing();
         long since = world.time().nanos();
         while (!missing.isEmpty() && world.time().nanos() - since <= longestNanos) {
+            int grants = grantsInBursts();
             world.time().pass(STEP);
             List<String> now = missing();
-            since = now.size() < missing.size() ? world.time().nanos() : since;
+            if (now.size() < missing.size() || grantsInBursts() > grants) {
+                since = world.time().nanos();
+            }
             missing = now;
         }
         if (!missing.isEmpty()) {
@@ -104,6 +107,13 @@ final class Recovery {
         }
         missing.addAll(world.answers().overdue());
         return missing;
+    }
+
+    /** No burst begins during the recovery, so these grants cannot hide a last request that starves. */
+    private int grantsInBursts() {
+        return clients.stream()
+                .mapToInt(client -> client.work().grantsInBursts())
+                .sum();
     }
 
     /** A key whose hash was evicted looks like another library's, so no script cuts it after the clock was set back (S-T4). */

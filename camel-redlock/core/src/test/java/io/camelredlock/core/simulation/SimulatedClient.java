@@ -50,6 +50,11 @@ final class SimulatedClient {
         /** Describes the request that is still open; empty if there is none. */
         String missing();
 
+        /** Counts the grants to the callers of bursts, behind which the last request may have to stand in line. */
+        default int grantsInBursts() {
+            return 0;
+        }
+
         /** Receives a hand-over string, possibly a duplicate. */
         default void adopt(String handover, List<String> locks) {}
     }
