@@ -22,8 +22,8 @@ final class ExchangeEndReporter extends OrderedCompletion implements Synchroniza
     /**
      * Creates the completion, which the caller adds to the exchange.
      *
-     * @param followsRoute whether it runs when the exchange leaves its outermost route. The unit of work of a copy that code has
-     *     made ends with the original, which may be long before or after the copy
+     * @param followsRoute whether it runs when the exchange leaves the outermost route in which it has had to do with locks. The
+     *     unit of work of a copy that code has made ends with the original, which may be long before or after the copy
      */
     ExchangeEndReporter(int order, ExchangeLineage lineage, boolean followsRoute, Consumer<Exchange> action) {
         super(order);
