@@ -216,6 +216,13 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
                 "split",
                 route -> route.policy(catching).split(Builder.constant("1,2")).process(this::work));
         shapes.put(
+                "doTry",
+                route -> route.policy(catching)
+                        .doTry()
+                        .process(this::work)
+                        .doCatch(Exception.class)
+                        .process(handler));
+        shapes.put(
                 "nested",
                 route -> route.policy(catching).policy(policy(this::blocking)).process(this::work));
 
@@ -233,6 +240,23 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         importOneFileEach();
 
         assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("caught "));
+    }
+
+    @Test
+    void theRouteGoesOnAfterAPolicyHasCaughtAnErrorOfADoCatch() throws Exception {
+        shapes.put("inCatch", route -> {
+            route.policy(policy(this::catching))
+                    .step()
+                    .doTry()
+                    .throwException(new IllegalStateException())
+                    .doCatch(Exception.class)
+                    .process(this::work);
+            route.process(journal.step("next step"));
+        });
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactly("caught inCatch", "next step");
     }
 
     @ParameterizedTest

@@ -39,6 +39,7 @@ final class PollerErrorGuard {
 
     private final StepInProgress.Kind kind;
     private final String exchangeId;
+    private final FailureState beforeStep;
 
     /** The thread that has called the step, until that call returns. */
     private volatile @Nullable Thread caller = Thread.currentThread();
@@ -49,9 +50,10 @@ final class PollerErrorGuard {
     @GuardedBy("this")
     private @Nullable Error error;
 
-    private PollerErrorGuard(StepInProgress.Kind kind, String exchangeId) {
+    private PollerErrorGuard(StepInProgress.Kind kind, Exchange exchange) {
         this.kind = kind;
-        this.exchangeId = exchangeId;
+        this.exchangeId = exchange.getExchangeId();
+        this.beforeStep = new FailureState(exchange);
     }
 
     static boolean run(
@@ -66,7 +68,7 @@ final class PollerErrorGuard {
         if (exchange.isTransacted()) {
             return step.process(exchange, callback); // Camel's transaction catches an Error by itself
         }
-        PollerErrorGuard guard = new PollerErrorGuard(kind, exchange.getExchangeId());
+        PollerErrorGuard guard = new PollerErrorGuard(kind, exchange);
         Current.set(exchange, guard);
         AsyncCallback afterStep = sync -> {
             Current.set(exchange, outer);
@@ -87,14 +89,18 @@ final class PollerErrorGuard {
         }
     }
 
-    /** Throws the Error of a step that has just ended, if this thread is still in the call of the step around it. */
+    /**
+     * Throws the Error of a step that has just ended, if this thread is still in the call of the step around it. On another thread, a
+     * future that nobody reads could swallow the Error, and the input would be lost.
+     */
     static void throwToWaitingCaller(Exchange exchange) {
-        PollerErrorGuard guard = exchange.getExchangeExtension().isRedeliveryExhausted() ? Current.of(exchange) : null;
-        Error failure = guard != null && Thread.currentThread().equals(guard.caller) ? guard.giveBack() : null;
+        PollerErrorGuard guard = exchange.isFailed() ? Current.of(exchange) : null;
+        if (guard == null || !Thread.currentThread().equals(guard.caller)) {
+            return;
+        }
+        Error failure = guard.giveBack();
         if (failure != null) {
-            exchange.setException(null);
-            exchange.getExchangeExtension().setRedeliveryExhausted(false);
-            exchange.setRouteStop(false);
+            guard.beforeStep.restore(exchange);
             throw failure;
         }
     }

@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.camel.AsyncCallback;
@@ -14,7 +15,6 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
-import org.apache.camel.model.PolicyDefinition;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.processor.RollbackProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * own code may fail under a lock too, so a second instance guards it from outside. Without them, that one adds nothing.
  */
 public final class StepInterceptor implements InterceptStrategy, Ordered {
+
+    /** Camel does not intercept these blocks, but only the steps in them. */
+    private static final Set<String> UNINTERCEPTED = Set.of("doTry", "doCatch", "doFinally");
 
     private final int order;
     private final AtomicBoolean warned;
@@ -76,7 +79,7 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
             Processor guarded = target instanceof StepWrapper
                     ? target
                     : new GuardedStep(context, definition, path, plain, target, warned);
-            return definition.getParent() instanceof PolicyDefinition ? new StepOfPolicy(guarded) : guarded;
+            return isStepOfPolicy(path) ? new StepOfPolicy(guarded) : guarded;
         }
         Processor step = path.get(0).equals("circuitBreaker") && !path.contains("onException")
                 ? new CircuitBreakerSteps(target)
@@ -91,6 +94,14 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
         boolean mayMarkRollback =
                 plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;
         return mayMarkRollback ? new TransactedStep.InnerStep(step) : step;
+    }
+
+    private static boolean isStepOfPolicy(List<String> path) {
+        return path.stream()
+                .skip(1)
+                .filter(block -> !UNINTERCEPTED.contains(block))
+                .limit(1)
+                .anyMatch("policy"::equals);
     }
 
     /** Lets the Policy around a step catch the step's Error, which {@link PollerErrorGuard} has kept from it. Thread-safe. */
