@@ -9,6 +9,8 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.testkit.RedisNodes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.apache.camel.support.ResourceHelper;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Runs the pollers of the manual on two members with default options. */
@@ -68,8 +71,7 @@ final class PollerIT {
             camel.getRegistry().bind("shop", shop);
             camel.getRegistry().bind("importer", (Processor) exchange ->
                     tokens.put(exchange.getFromRouteId(), exchange.getProperty(RedlockConstants.FENCING_TOKEN)));
-            PluginHelper.getRoutesLoader(camel)
-                    .loadRoutes(ResourceHelper.resolveMandatoryResource(camel, "classpath:examples/poller.yaml"));
+            PluginHelper.getRoutesLoader(camel).loadRoutes(ResourceHelper.fromString("poller.yaml", yamlFor(camel)));
             camel.start();
 
             deliver(1, sql);
@@ -81,6 +83,13 @@ final class PollerIT {
                 cluster.releaseView(view);
             }
         }
+    }
+
+    /** Follows the manual's advice for Camel 4.22. */
+    private static String yamlFor(CamelContext camel) throws IOException {
+        String yaml = new ClassPathResource("examples/poller.yaml").getContentAsString(StandardCharsets.UTF_8);
+        int minorVersion = Integer.parseInt(camel.getVersion().split("\\.", -1)[1]);
+        return minorVersion < 22 ? yaml : yaml.replace("routePolicy:", "routePolicyRef:");
     }
 
     private static DataSource shop(String name) {
