@@ -312,6 +312,7 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         };
     }
 
+    @SuppressWarnings("UnnecessaryMethodReference") // it hides that the steps are asynchronous
     private Processor blocking(Processor steps) {
         return steps::process;
     }
