@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.fixture.TwoMembers;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.apache.camel.AggregationStrategy;
 import org.apache.camel.Exchange;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
+import org.apache.camel.ProducerTemplate;
 import org.apache.camel.Route;
 import org.apache.camel.builder.Builder;
 import org.apache.camel.builder.DeadLetterChannelBuilder;
@@ -278,6 +280,45 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     }
 
     @Test
+    void aProcessorStillCatchesTheErrorOfARouteThatItCalls() throws Exception {
+        shapes.put("same", route -> route.process(catching(exchange -> send("direct:work", exchange))));
+        shapes.put("copy", route -> route.process(catching(exchange -> send("direct:work", exchange.copy()))));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("caught "));
+    }
+
+    @Test
+    void handlersStillSeeTheErrorOfARouteThatABeanCalls() throws Exception {
+        a.context.getRegistry().bind("caller", new Caller());
+        shapes.put("bean", route -> route.bean("caller"));
+        shapes.put("endpoint", route -> route.to("bean:caller"));
+        shapes.put("dynamic", route -> route.toD("bean:caller"));
+        shapes.put("expression", route -> route.setBody().method("caller"));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(forEachShape("handled "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"direct:steps", "direct:parts", "direct:afterCommit"})
+    void theFileSurvivesAProcessorThatCallsARouteAndCatchesNothing(String uri) throws Exception {
+        a.route(TestRoutes.of(r -> {
+            r.from("direct:steps").to("direct:work").process(journal.step("next step"));
+            r.from("direct:parts").split(r.constant("1"), FORGIVING).to("direct:steps");
+            r.from("direct:afterCommit").to("direct:commit").to("direct:steps");
+        }));
+        shapes.put("same", route -> route.process(exchange -> send(uri, exchange)));
+        shapes.put("copy", route -> route.process(exchange -> send(uri, exchange.copy())));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactlyInAnyOrder("worked same", "next step", "worked copy", "next step");
+    }
+
+    @Test
     void aRouteThatStoresItsPropertiesFindsOnlyItsOwn() throws Exception {
         CompletableFuture<Map<String, Object>> stored = new CompletableFuture<>();
         a.route(TestRoutes.of(r -> r.from("master:orders:timer:t?delay=0&repeatCount=1")
@@ -300,6 +341,20 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
                 .start();
 
         await().atMost(PATIENCE).until(() -> timer.get() != null && !timer.get().isAlive());
+    }
+
+    /** A bean that calls a route. */
+    public static final class Caller {
+
+        public void call(Exchange exchange) throws IOException {
+            send("direct:work", exchange.copy());
+        }
+    }
+
+    private static void send(String uri, Exchange exchange) throws IOException {
+        try (ProducerTemplate template = exchange.getContext().createProducerTemplate()) {
+            template.send(uri, exchange);
+        }
     }
 
     private Processor catching(Processor steps) {

@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A Policy or an interceptor that blocks until its steps end may catch the Error in plain Camel. So the Error is
  * {@linkplain #throwToWaitingCaller thrown again} at such code, while the guard around it can still catch what it lets through.
+ * A processor or bean that sends its exchange to another route may catch it too. So the steps that such code
+ * {@linkplain #runForCode runs on its own thread} get no guards, and their Error unwinds to the code.
  *
  * <p>Exchanges that {@link StepErrorGuard} watches do not come here: their error handlers see an Error.
  */
@@ -38,6 +40,7 @@ final class PollerErrorGuard {
     private static final boolean HAS_VAVR = OptionalLibraries.has("io.vavr.control.Try");
 
     private final StepInProgress.Kind kind;
+    private final boolean runsCode;
     private final String exchangeId;
     private final FailureState beforeStep;
 
@@ -50,14 +53,23 @@ final class PollerErrorGuard {
     @GuardedBy("this")
     private @Nullable Error error;
 
-    private PollerErrorGuard(StepInProgress.Kind kind, Exchange exchange) {
+    /** The exchange whose Error has last unwound to the code of the step. Only the calling thread uses it. */
+    private @Nullable Exchange unwound;
+
+    private PollerErrorGuard(StepInProgress.Kind kind, boolean runsCode, Exchange exchange) {
         this.kind = kind;
+        this.runsCode = runsCode;
         this.exchangeId = exchange.getExchangeId();
         this.beforeStep = new FailureState(exchange);
     }
 
     static boolean run(
-            Route source, StepInProgress.Kind kind, AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
+            Route source,
+            StepInProgress.Kind kind,
+            boolean runsCode,
+            AsyncProcessor step,
+            Exchange exchange,
+            AsyncCallback callback) {
         PollerErrorGuard outer = Current.of(exchange);
         Error earlier = outer == null ? null : outer.error();
         if (earlier != null && !ErrorHandlerDetection.isInCompletion(exchange)) {
@@ -68,7 +80,10 @@ final class PollerErrorGuard {
         if (exchange.isTransacted()) {
             return step.process(exchange, callback); // Camel's transaction catches an Error by itself
         }
-        PollerErrorGuard guard = new PollerErrorGuard(kind, exchange);
+        if (outer != null && outer.isInCodeOnThisThread()) {
+            return outer.runForCode(step, exchange, callback);
+        }
+        PollerErrorGuard guard = new PollerErrorGuard(kind, runsCode, exchange);
         Current.set(exchange, guard);
         AsyncCallback afterStep = sync -> {
             Current.set(exchange, outer);
@@ -83,9 +98,30 @@ final class PollerErrorGuard {
             callback.done(sync);
         };
         try {
-            return StepErrorGuard.run(step, exchange, (same, thrown) -> guard.keep(thrown), afterStep);
+            return StepErrorGuard.run(step, exchange, (same, thrown) -> guard.keepUncaught(thrown), afterStep);
         } finally {
             guard.caller = null;
+        }
+    }
+
+    private synchronized boolean isInCodeOnThisThread() {
+        return runsCode && !ended && Thread.currentThread().equals(caller);
+    }
+
+    private boolean runForCode(AsyncProcessor step, Exchange sent, AsyncCallback callback) {
+        try {
+            return step.process(sent, callback);
+        } catch (Error failure) {
+            unwound = sent;
+            throw failure;
+        }
+    }
+
+    /** Camel has already queued the next step of an exchange that the Error has left, and would run it as after a success. */
+    private void keepUncaught(Error failure) {
+        keep(failure);
+        if (unwound != null) {
+            failPastHandlers(unwound, failure);
         }
     }
 

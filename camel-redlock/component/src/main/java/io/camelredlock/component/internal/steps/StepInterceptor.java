@@ -15,6 +15,8 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
+import org.apache.camel.model.ToDefinition;
+import org.apache.camel.model.ToDynamicDefinition;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.processor.RollbackProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
@@ -32,6 +34,9 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
 
     /** Camel does not intercept these blocks, but only the steps in them. */
     private static final Set<String> UNINTERCEPTED = Set.of("doTry", "doCatch", "doFinally");
+
+    private static final Set<String> CODE_STEPS =
+            Set.of("process", "bean", "script", "transform", "setBody", "setHeader", "setProperty", "setVariable");
 
     private final int order;
     private final AtomicBoolean warned;
@@ -78,14 +83,14 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
         if (order == HIGHEST) {
             Processor guarded = target instanceof StepWrapper
                     ? target
-                    : new GuardedStep(context, definition, path, plain, target, warned);
+                    : new GuardedStep(context, definition, path, plain, target, false, warned);
             return isStepOfPolicy(path) ? new StepOfPolicy(guarded) : guarded;
         }
         Processor step = path.get(0).equals("circuitBreaker") && !path.contains("onException")
                 ? new CircuitBreakerSteps(target)
                 : SharedUnitOfWorkStep.of(plain, target);
         step = AggregationErrorGuard.watch(context, plain, step);
-        step = new GuardedStep(context, definition, path, plain, step, warned);
+        step = new GuardedStep(context, definition, path, plain, step, runsCode(definition), warned);
         // The remaining wrappers must see the failure that the guard makes of an Error or a lost lock.
         step = TransactedStep.of(context, definition, plain, step);
         if (plain instanceof IdempotentConsumer consumer) {
@@ -94,6 +99,17 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
         boolean mayMarkRollback =
                 plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;
         return mayMarkRollback ? new TransactedStep.InnerStep(step) : step;
+    }
+
+    /** Whether the step calls the application's code, and has no steps or routes of its own to run. */
+    private static boolean runsCode(NamedNode definition) {
+        return CODE_STEPS.contains(definition.getShortName())
+                || (definition instanceof ToDefinition to && isBean(to.getUri()))
+                || (definition instanceof ToDynamicDefinition toD && isBean(toD.getUri()));
+    }
+
+    private static boolean isBean(@Nullable String uri) {
+        return uri != null && uri.startsWith("bean:");
     }
 
     private static boolean isStepOfPolicy(List<String> path) {
