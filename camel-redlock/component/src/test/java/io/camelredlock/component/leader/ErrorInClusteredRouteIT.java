@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.task.support.ExecutorServiceAdapter;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -283,6 +285,9 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     void aProcessorStillCatchesTheErrorOfARouteThatItCalls() throws Exception {
         shapes.put("same", route -> route.process(catching(exchange -> send("direct:work", exchange))));
         shapes.put("copy", route -> route.process(catching(exchange -> send("direct:work", exchange.copy()))));
+        shapes.put(
+                "transacted",
+                route -> route.transacted().process(catching(exchange -> send("direct:work", exchange.copy()))));
 
         importOneFileEach();
 
@@ -316,6 +321,29 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         importOneFileEach();
 
         assertThat(journal.entries()).containsExactlyInAnyOrder("worked same", "next step", "worked copy", "next step");
+    }
+
+    @Test
+    void aTapOrAGroupOnAnotherThreadFailsAloneEvenBeforeItsStepHasEnded() throws Exception {
+        ExecutorService finishingFirst =
+                new ExecutorServiceAdapter(task -> CompletableFuture.runAsync(task, same -> new Thread(same).start())
+                        .join());
+        a.route(TestRoutes.of(r -> {
+            r.from("direct:tap").wireTap("direct:work").executorService(finishingFirst);
+            r.from("direct:group")
+                    .aggregate(r.simple("${file:name}"), FORGIVING)
+                    .completionSize(1)
+                    .executorService(finishingFirst)
+                    .process(this::work);
+        }));
+        shapes.put("group", route -> route.to("direct:group"));
+        shapes.put("groupFromCode", route -> route.process(exchange -> send("direct:group", exchange)));
+        shapes.put("tapFromCode", route -> route.process(exchange -> send("direct:tap", exchange)));
+
+        importOneFileEach();
+
+        assertThat(failed).isEqualTo(shapes.keySet());
+        assertThat(journal.entries()).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Route;
 import org.apache.camel.SafeCopyProperty;
 import org.apache.camel.spi.SynchronizationRouteAware;
+import org.apache.camel.spi.UnitOfWork;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,10 +78,10 @@ final class PollerErrorGuard {
             callback.done(true);
             return true;
         }
-        if (exchange.isTransacted()) {
+        if (isInTransaction(exchange)) {
             return step.process(exchange, callback); // Camel's transaction catches an Error by itself
         }
-        if (outer != null && outer.isInCodeOnThisThread()) {
+        if (outer != null && outer.isInCodeOnThisThread() && !mayKeepErrorOfCopy(kind)) {
             return outer.runForCode(step, exchange, callback);
         }
         PollerErrorGuard guard = new PollerErrorGuard(kind, runsCode, exchange);
@@ -104,8 +105,25 @@ final class PollerErrorGuard {
         }
     }
 
+    /** A copy that code has made does not call itself transacted, but shares the unit of work of its original. */
+    private static boolean isInTransaction(Exchange exchange) {
+        UnitOfWork unit = exchange.getUnitOfWork();
+        return exchange.isTransacted() || (unit != null && unit.isTransacted());
+    }
+
+    /** Such a step always needs its guard, or the Error of its copy on another thread would fail the step around it. */
+    private static boolean mayKeepErrorOfCopy(StepInProgress.Kind kind) {
+        return kind == StepInProgress.Kind.TAP
+                || kind == StepInProgress.Kind.AGGREGATE
+                || kind == StepInProgress.Kind.BREAKER;
+    }
+
+    private boolean isOnCallingThread() {
+        return Thread.currentThread().equals(caller);
+    }
+
     private synchronized boolean isInCodeOnThisThread() {
-        return runsCode && !ended && Thread.currentThread().equals(caller);
+        return runsCode && !ended && isOnCallingThread();
     }
 
     private boolean runForCode(AsyncProcessor step, Exchange sent, AsyncCallback callback) {
@@ -131,7 +149,7 @@ final class PollerErrorGuard {
      */
     static void throwToWaitingCaller(Exchange exchange) {
         PollerErrorGuard guard = exchange.isFailed() ? Current.of(exchange) : null;
-        if (guard == null || !Thread.currentThread().equals(guard.caller)) {
+        if (guard == null || !guard.isOnCallingThread()) {
             return;
         }
         Error failure = guard.giveBack();
@@ -148,11 +166,13 @@ final class PollerErrorGuard {
     /** Fails the step that the exchange is in, or that has made it. Returns false if no guard waits for that step. */
     static boolean failStepOf(Exchange exchange, Error failure) {
         PollerErrorGuard guard = Current.of(exchange);
-        return guard != null && !exchange.isTransacted() && guard.takeFrom(exchange, failure);
+        return guard != null && !isInTransaction(exchange) && guard.takeFrom(exchange, failure);
     }
 
     private synchronized boolean takeFrom(Exchange inside, Error failure) {
-        boolean waits = !ended && kind != StepInProgress.Kind.TAP;
+        boolean isSentAway =
+                kind == StepInProgress.Kind.TAP || (kind == StepInProgress.Kind.AGGREGATE && !isOnCallingThread());
+        boolean waits = !ended && !isSentAway;
         if (waits && !goesToFallback(inside, failure)) {
             keep(failure);
         }
