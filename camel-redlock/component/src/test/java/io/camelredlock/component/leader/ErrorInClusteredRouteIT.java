@@ -18,10 +18,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.camel.AggregationStrategy;
+import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
@@ -30,9 +32,11 @@ import org.apache.camel.Route;
 import org.apache.camel.builder.Builder;
 import org.apache.camel.builder.DeadLetterChannelBuilder;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.impl.engine.PooledExchangeFactory;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.spi.Policy;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
+import org.apache.camel.support.AsyncProcessorHelper;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -211,14 +215,15 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     void aPolicyOfTheApplicationStillCatchesTheError() throws Exception {
         Policy catching = policy(this::catching);
         shapes.put("oneStep", route -> route.policy(catching).process(this::work));
+        shapes.put("steps", route -> route.policy(catching).log("before").process(this::work));
         shapes.put(
-                "steps",
-                route ->
-                        route.policy(catching).log("before").process(this::work).process(handler));
+                "otherThread",
+                route -> route.policy(policy(steps -> onOtherThread(catching(steps))))
+                        .process(this::work));
         shapes.put("called", route -> route.policy(catching).to("direct:work"));
         shapes.put(
                 "split",
-                route -> route.policy(catching).split(Builder.constant("1,2")).process(this::work));
+                route -> route.policy(catching).split(Builder.constant("1")).process(this::work));
         shapes.put(
                 "doTry",
                 route -> route.policy(catching)
@@ -236,8 +241,33 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     }
 
     @Test
-    void anInterceptorOfTheApplicationStillCatchesTheError() throws Exception {
-        interceptWith(step -> new DelegateAsyncProcessor(catching(step)));
+    void camelStillRunsTheRestOfABlockWhosePolicyHasCaughtTheError() throws Exception {
+        Policy catching = policy(this::catching);
+        shapes.put(
+                "split",
+                route -> route.policy(catching).split(Builder.constant("1,2")).process(this::work));
+        shapes.put(
+                "doTry",
+                route -> route.policy(catching)
+                        .doTry()
+                        .process(this::work)
+                        .doFinally()
+                        .process(handler));
+
+        importOneFileEach();
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(journal.entries())
+                        .containsExactlyInAnyOrder("caught split", "worked split", "caught doTry", "handled doTry"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInterceptorOfTheApplicationStillCatchesTheError(boolean passesCallback) throws Exception {
+        interceptWith(step -> new DelegateAsyncProcessor(catching(
+                passesCallback
+                        ? exchange -> AsyncProcessorHelper.process(new DelegateAsyncProcessor(step), exchange)
+                        : step)));
         shapes.put("step", route -> route.process(this::work));
         shapes.put("called", route -> route.to("direct:work"));
 
@@ -266,12 +296,20 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theFileSurvivesPoliciesAndInterceptorsThatCatchNothing(boolean interceptorBlocks) throws Exception {
-        interceptWith(step -> new DelegateAsyncProcessor(interceptorBlocks ? blocking(step) : step));
+        interceptWith(step -> interceptorBlocks ? new DelegateAsyncProcessor(blocking(step)) : withCallback(step));
         shapes.put("none", route -> route.to("direct:work"));
+        shapes.put(
+                "later",
+                route -> route.to("direct:commit")
+                        .step()
+                        .doTry()
+                        .process(this::work)
+                        .doCatch(Throwable.class)
+                        .process(handler));
         shapes.put("blocking", route -> route.policy(policy(this::blocking)).to("direct:work"));
         shapes.put(
                 "asynchronous",
-                route -> route.policy(policy(DelegateAsyncProcessor::new)).to("direct:work"));
+                route -> route.policy(policy(this::withCallback)).to("direct:work"));
         shapes.put(
                 "otherThread",
                 route -> route.policy(policy(this::blocking)).threads(1).process(this::work));
@@ -284,10 +322,10 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     @Test
     void aProcessorStillCatchesTheErrorOfARouteThatItCalls() throws Exception {
         shapes.put("same", route -> route.process(catching(exchange -> send("direct:work", exchange))));
-        shapes.put("copy", route -> route.process(catching(exchange -> send("direct:work", exchange.copy()))));
-        shapes.put(
-                "transacted",
-                route -> route.transacted().process(catching(exchange -> send("direct:work", exchange.copy()))));
+        Processor sendsCopy = catching(exchange -> send("direct:work", exchange.copy()));
+        shapes.put("copy", route -> route.process(sendsCopy));
+        shapes.put("otherThread", route -> route.process(onOtherThread(sendsCopy)));
+        shapes.put("transacted", route -> route.transacted().process(sendsCopy));
 
         importOneFileEach();
 
@@ -300,6 +338,9 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         shapes.put("bean", route -> route.bean("caller"));
         shapes.put("endpoint", route -> route.to("bean:caller"));
         shapes.put("dynamic", route -> route.toD("bean:caller"));
+        shapes.put("class", route -> route.to("class:" + Caller.class.getName()));
+        shapes.put("predicate", route -> route.filter().method("caller").log("accepted"));
+        shapes.put("recipient", route -> route.recipientList(Builder.constant("bean:caller")));
         shapes.put("expression", route -> route.setBody().method("caller"));
 
         importOneFileEach();
@@ -321,6 +362,30 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         importOneFileEach();
 
         assertThat(journal.entries()).containsExactlyInAnyOrder("worked same", "next step", "worked copy", "next step");
+    }
+
+    @Test
+    void laterPartsAndStepsWaitForTheRepeatIfTheApplicationCatchesNothing() throws Exception {
+        a.route(TestRoutes.of(
+                r -> r.from("direct:parts").split(r.constant("1,2"), FORGIVING).process(this::work)));
+        shapes.put(
+                "code",
+                route -> route.process(exchange -> send("direct:parts", exchange))
+                        .process(handler));
+        shapes.put(
+                "policy",
+                route -> route.policy(policy(this::blocking)).to("direct:parts").process(handler));
+
+        importOneFileEach();
+
+        assertThat(journal.entries())
+                .containsExactlyInAnyOrder(
+                        "worked code",
+                        "worked code",
+                        "handled code",
+                        "worked policy",
+                        "worked policy",
+                        "handled policy");
     }
 
     @Test
@@ -357,11 +422,15 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         assertThat(stored).succeedsWithin(PATIENCE).isEqualTo(Map.of("order", 7));
     }
 
-    @Test
-    void aRouteOutsideTheClusterIsLeftToCamel() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRouteOutsideTheClusterOrWithPooledExchangesIsLeftToCamel(boolean pooled) throws Exception {
+        if (pooled) {
+            a.context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
+        }
         AtomicReference<Thread> timer = new AtomicReference<>();
         a.context.getShutdownStrategy().setTimeout(1); // Camel never ends the exchange
-        a.route(TestRoutes.of(r -> r.from("timer:t?period=20&delay=0")
+        a.route(TestRoutes.of(r -> r.from((pooled ? "master:orders:" : "") + "timer:t?period=20&delay=0")
                         // Awaitility would fail the tests that run beside this one.
                         .process(exchange -> Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {}))
                         .process(exchange -> timer.set(Thread.currentThread()))
@@ -395,9 +464,33 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
         };
     }
 
-    @SuppressWarnings("UnnecessaryMethodReference") // it hides that the steps are asynchronous
     private Processor blocking(Processor steps) {
-        return steps::process;
+        return exchange -> {
+            exchange.setVariable("wrapped", true);
+            steps.process(exchange);
+        };
+    }
+
+    private Processor withCallback(Processor steps) {
+        return new DelegateAsyncProcessor(steps) {
+            @Override
+            public boolean process(Exchange exchange, AsyncCallback callback) {
+                return processor.process(exchange, callback);
+            }
+        };
+    }
+
+    private static Processor onOtherThread(Processor steps) {
+        return exchange -> {
+            FutureTask<Exchange> task = new FutureTask<>(() -> {
+                steps.process(exchange);
+                // After an Error, Camel leaves the end of the called route to the next work of this thread.
+                send("log:next", exchange.copy());
+                return exchange;
+            });
+            new Thread(task).start();
+            task.get();
+        };
     }
 
     private static Policy policy(UnaryOperator<Processor> wrapper) {

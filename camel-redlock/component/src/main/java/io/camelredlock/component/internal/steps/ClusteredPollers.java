@@ -54,11 +54,19 @@ final class ClusteredPollers extends LifecycleStrategySupport {
     }
 
     private static boolean isClusteredPoller(Route route) {
-        if (!RouteNamespaces.stopsWithLeadership(route)) {
+        if (!RouteNamespaces.stopsWithLeadership(route) || poolsExchanges(route.getCamelContext())) {
             return false;
         }
         Endpoint source = EndpointInspector.sourceOf(route.getEndpoint());
         return (source instanceof ScheduledPollEndpoint || EndpointInspector.isOf(source, "timer"))
                 && route.getCamelContext().hasService(ServiceSettings.class) != null;
+    }
+
+    /** Camel reuses a pooled exchange, and a guard that ends late must not fail the next input in it. */
+    private static boolean poolsExchanges(CamelContext context) {
+        return context.getCamelContextExtension().getExchangeFactory().isPooled()
+                || context.getCamelContextExtension()
+                        .getProcessorExchangeFactory()
+                        .isPooled();
     }
 }

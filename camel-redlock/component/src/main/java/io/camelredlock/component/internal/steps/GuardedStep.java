@@ -79,7 +79,6 @@ final class GuardedStep extends StepWrapper {
     private final ClusteredPollers pollers;
     private final StepInProgress.Kind kind;
     private final StepInProgress.Step body = this::run;
-    private final boolean runsCode;
     private final boolean isSentAway;
     private final boolean sharesUnit;
     private final boolean sends;
@@ -99,10 +98,8 @@ final class GuardedStep extends StepWrapper {
             List<String> path,
             Processor plain,
             Processor step,
-            boolean runsCode,
             AtomicBoolean warned) {
         super(step);
-        this.runsCode = runsCode;
         loss = new LossCheck(warned);
         term = new EndedTermCheck(context, definition, path);
         pollers = ClusteredPollers.of(context);
@@ -184,7 +181,7 @@ final class GuardedStep extends StepWrapper {
             }
             Route poller = pollers.sourceOf(exchange);
             return poller != null
-                    ? PollerErrorGuard.run(poller, kind, runsCode, processor, exchange, callback)
+                    ? PollerErrorGuard.run(poller, kind, processor, exchange, callback)
                     : processor.process(exchange, callback);
         } finally {
             RouteLockLender.leave(outer);

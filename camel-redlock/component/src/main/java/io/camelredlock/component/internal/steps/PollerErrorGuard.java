@@ -27,10 +27,9 @@ import org.slf4j.LoggerFactory;
  * each copy that the step makes. A guard that has an Error begins no further step inside its own. When its step ends, it
  * fails the exchange whatever the step has made of it, and gives the Error to the guard around it. The last one reports it.
  *
- * <p>A Policy or an interceptor that blocks until its steps end may catch the Error in plain Camel. So the Error is
- * {@linkplain #throwToWaitingCaller thrown again} at such code, while the guard around it can still catch what it lets through.
- * A processor or bean that sends its exchange to another route may catch it too. So the steps that such code
- * {@linkplain #runForCode runs on its own thread} get no guards, and their Error unwinds to the code.
+ * <p>The application's own code may catch the Error, if it has called the step: a Policy, an interceptor, or a bean with a
+ * ProducerTemplate. While such code is on the {@link CallStack}, the guards let the Error unwind as in plain Camel. The
+ * guard around that code catches what it lets through.
  *
  * <p>Exchanges that {@link StepErrorGuard} watches do not come here: their error handlers see an Error.
  */
@@ -40,13 +39,25 @@ final class PollerErrorGuard {
 
     private static final boolean HAS_VAVR = OptionalLibraries.has("io.vavr.control.Try");
 
-    private final StepInProgress.Kind kind;
-    private final boolean runsCode;
-    private final String exchangeId;
-    private final FailureState beforeStep;
+    static {
+        CallStack.preload();
+    }
 
-    /** The thread that has called the step, until that call returns. */
-    private volatile @Nullable Thread caller = Thread.currentThread();
+    private final StepInProgress.Kind kind;
+    private final String exchangeId;
+    private final Thread caller = Thread.currentThread();
+
+    /** Whether the guard can still catch an Error: the call of its step has not returned, and the step has not ended. */
+    private volatile boolean catches = true;
+
+    /** Null after the step, or a route that feeds itself would build an endless chain. */
+    private volatile @Nullable PollerErrorGuard around;
+
+    /** The inner step from which an Error has last unwound. */
+    private volatile @Nullable PollerErrorGuard unwoundStep;
+
+    /** The exchange of the step, once an Error has unwound from it. */
+    private volatile @Nullable Exchange unwoundExchange;
 
     @GuardedBy("this")
     private boolean ended;
@@ -54,23 +65,14 @@ final class PollerErrorGuard {
     @GuardedBy("this")
     private @Nullable Error error;
 
-    /** The exchange whose Error has last unwound to the code of the step. Only the calling thread uses it. */
-    private @Nullable Exchange unwound;
-
-    private PollerErrorGuard(StepInProgress.Kind kind, boolean runsCode, Exchange exchange) {
+    private PollerErrorGuard(StepInProgress.Kind kind, String exchangeId, @Nullable PollerErrorGuard around) {
         this.kind = kind;
-        this.runsCode = runsCode;
-        this.exchangeId = exchange.getExchangeId();
-        this.beforeStep = new FailureState(exchange);
+        this.exchangeId = exchangeId;
+        this.around = around;
     }
 
     static boolean run(
-            Route source,
-            StepInProgress.Kind kind,
-            boolean runsCode,
-            AsyncProcessor step,
-            Exchange exchange,
-            AsyncCallback callback) {
+            Route source, StepInProgress.Kind kind, AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
         PollerErrorGuard outer = Current.of(exchange);
         Error earlier = outer == null ? null : outer.error();
         if (earlier != null && !ErrorHandlerDetection.isInCompletion(exchange)) {
@@ -81,10 +83,7 @@ final class PollerErrorGuard {
         if (isInTransaction(exchange)) {
             return step.process(exchange, callback); // Camel's transaction catches an Error by itself
         }
-        if (outer != null && outer.isInCodeOnThisThread() && !mayKeepErrorOfCopy(kind)) {
-            return outer.runForCode(step, exchange, callback);
-        }
-        PollerErrorGuard guard = new PollerErrorGuard(kind, runsCode, exchange);
+        PollerErrorGuard guard = new PollerErrorGuard(kind, exchange.getExchangeId(), outer);
         Current.set(exchange, guard);
         AsyncCallback afterStep = sync -> {
             Current.set(exchange, outer);
@@ -99,9 +98,9 @@ final class PollerErrorGuard {
             callback.done(sync);
         };
         try {
-            return StepErrorGuard.run(step, exchange, (same, thrown) -> guard.keepUncaught(thrown), afterStep);
+            return StepErrorGuard.run(step, exchange, () -> guard.letsPass(exchange), guard::keepUncaught, afterStep);
         } finally {
-            guard.caller = null;
+            guard.catches = false;
         }
     }
 
@@ -111,51 +110,55 @@ final class PollerErrorGuard {
         return exchange.isTransacted() || (unit != null && unit.isTransacted());
     }
 
-    /** Such a step always needs its guard, or the Error of its copy on another thread would fail the step around it. */
-    private static boolean mayKeepErrorOfCopy(StepInProgress.Kind kind) {
-        return kind == StepInProgress.Kind.TAP
-                || kind == StepInProgress.Kind.AGGREGATE
-                || kind == StepInProgress.Kind.BREAKER;
-    }
-
     private boolean isOnCallingThread() {
         return Thread.currentThread().equals(caller);
     }
 
-    private synchronized boolean isInCodeOnThisThread() {
-        return runsCode && !ended && isOnCallingThread();
-    }
-
-    private boolean runForCode(AsyncProcessor step, Exchange sent, AsyncCallback callback) {
-        try {
-            return step.process(sent, callback);
-        } catch (Error failure) {
-            unwound = sent;
-            throw failure;
+    /** Whether an Error of the step shall unwind to the application's code. If so, the guards around it note its way. */
+    private boolean letsPass(Exchange exchange) {
+        if (!CallStack.hasProducerTemplate() && !(isShieldedFromConsumer() && CallStack.hasApplicationCaller())) {
+            return false;
         }
-    }
-
-    /** Camel has already queued the next step of an exchange that the Error has left, and would run it as after a success. */
-    private void keepUncaught(Error failure) {
-        keep(failure);
-        if (unwound != null) {
-            failPastHandlers(unwound, failure);
+        unwoundExchange = exchange;
+        PollerErrorGuard inner = this;
+        for (PollerErrorGuard outer = around; outer != null; outer = outer.around) {
+            outer.unwoundStep = inner;
+            inner = outer;
         }
+        return true;
     }
 
     /**
-     * Throws the Error of a step that has just ended, if this thread is still in the call of the step around it. On another thread, a
-     * future that nobody reads could swallow the Error, and the input would be lost.
+     * Whether another guard or a change of thread lies between the step and the consumer. If not, the caller on the stack
+     * is the consumer itself, or the wrapper of an earlier step, within whose call Camel has gone on with the route.
      */
-    static void throwToWaitingCaller(Exchange exchange) {
-        PollerErrorGuard guard = exchange.isFailed() ? Current.of(exchange) : null;
-        if (guard == null || !guard.isOnCallingThread()) {
-            return;
+    private boolean isShieldedFromConsumer() {
+        for (PollerErrorGuard outer = around; outer != null; outer = outer.around) {
+            if (outer.catches || !outer.isOnCallingThread()) {
+                return true;
+            }
         }
-        Error failure = guard.giveBack();
-        if (failure != null) {
-            guard.beforeStep.restore(exchange);
-            throw failure;
+        return false;
+    }
+
+    /**
+     * Keeps an Error, and fails the inner steps from which it has unwound. Camel has queued what follows them as after a
+     * success. That queue runs now, while this guard still refuses steps and has the last word on the exchange.
+     */
+    private void keepUncaught(Exchange exchange, Error failure) {
+        catches = false;
+        for (PollerErrorGuard step = this; step != null; step = step.unwoundStep) {
+            step.keep(failure);
+            Exchange unwound = step.unwoundExchange;
+            if (unwound != null) {
+                failPastHandlers(unwound, failure);
+            }
+        }
+        if (unwoundStep != null) {
+            exchange.getContext()
+                    .getCamelContextExtension()
+                    .getReactiveExecutor()
+                    .scheduleMain(() -> {});
         }
     }
 
@@ -163,15 +166,18 @@ final class PollerErrorGuard {
         return Current.of(exchange) != null;
     }
 
-    /** Fails the step that the exchange is in, or that has made it. Returns false if no guard waits for that step. */
+    /** Fails the step that the exchange is in, or that has made it. Returns false if the Error shall unwind instead. */
     static boolean failStepOf(Exchange exchange, Error failure) {
         PollerErrorGuard guard = Current.of(exchange);
-        return guard != null && !isInTransaction(exchange) && guard.takeFrom(exchange, failure);
+        return guard != null
+                && !isInTransaction(exchange)
+                && !guard.letsPass(exchange)
+                && guard.takeFrom(exchange, failure);
     }
 
     private synchronized boolean takeFrom(Exchange inside, Error failure) {
-        boolean isSentAway =
-                kind == StepInProgress.Kind.TAP || (kind == StepInProgress.Kind.AGGREGATE && !isOnCallingThread());
+        boolean isSentAway = kind == StepInProgress.Kind.TAP
+                || (kind == StepInProgress.Kind.AGGREGATE && !(catches && isOnCallingThread()));
         boolean waits = !ended && !isSentAway;
         if (waits && !goesToFallback(inside, failure)) {
             keep(failure);
@@ -198,14 +204,10 @@ final class PollerErrorGuard {
         return ended ? null : error;
     }
 
-    private synchronized @Nullable Error giveBack() {
-        Error failure = error();
-        error = null;
-        return failure;
-    }
-
     private synchronized @Nullable Error end() {
         ended = true;
+        catches = false;
+        around = null;
         return error;
     }
 

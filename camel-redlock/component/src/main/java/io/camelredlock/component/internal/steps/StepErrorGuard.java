@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.steps;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.AsyncProcessor;
 import org.apache.camel.Exchange;
@@ -80,17 +81,26 @@ public final class StepErrorGuard {
     }
 
     static boolean run(AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
-        return run(step, exchange, Exchange::setException, callback);
+        return run(step, exchange, () -> false, Exchange::setException, callback);
     }
 
+    /** Gives an Error of the step to {@code onError}, unless {@code letsPass} says that it shall unwind as in plain Camel. */
     static boolean run(
-            AsyncProcessor step, Exchange exchange, BiConsumer<Exchange, Error> onError, AsyncCallback callback) {
+            AsyncProcessor step,
+            Exchange exchange,
+            BooleanSupplier letsPass,
+            BiConsumer<Exchange, Error> onError,
+            AsyncCallback callback) {
         AggregationErrorGuard.watchPart(exchange);
         StepEnd end = new StepEnd(callback);
         boolean sync;
         try {
             sync = step.process(exchange, end);
         } catch (Error failure) {
+            if (letsPass.getAsBoolean()) {
+                end.returned();
+                throw failure;
+            }
             if (!end.reported.compareAndSet(false, true)) {
                 throw failure; // the exchange has moved on, so the Error belongs to later code
             }

@@ -5,7 +5,6 @@ import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.camel.AsyncCallback;
@@ -15,8 +14,6 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
 import org.apache.camel.Ordered;
 import org.apache.camel.Processor;
-import org.apache.camel.model.ToDefinition;
-import org.apache.camel.model.ToDynamicDefinition;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.processor.RollbackProcessor;
 import org.apache.camel.processor.idempotent.IdempotentConsumer;
@@ -31,12 +28,6 @@ import org.jspecify.annotations.Nullable;
  * own code may fail under a lock too, so a second instance guards it from outside. Without them, that one adds nothing.
  */
 public final class StepInterceptor implements InterceptStrategy, Ordered {
-
-    /** Camel does not intercept these blocks, but only the steps in them. */
-    private static final Set<String> UNINTERCEPTED = Set.of("doTry", "doCatch", "doFinally");
-
-    private static final Set<String> CODE_STEPS =
-            Set.of("process", "bean", "script", "transform", "setBody", "setHeader", "setProperty", "setVariable");
 
     private final int order;
     private final AtomicBoolean warned;
@@ -81,16 +72,15 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
                 .map(NamedNode::getShortName)
                 .toList();
         if (order == HIGHEST) {
-            Processor guarded = target instanceof StepWrapper
+            return target instanceof StepWrapper
                     ? target
-                    : new GuardedStep(context, definition, path, plain, target, false, warned);
-            return isStepOfPolicy(path) ? new StepOfPolicy(guarded) : guarded;
+                    : new GuardedStep(context, definition, path, plain, target, warned);
         }
         Processor step = path.get(0).equals("circuitBreaker") && !path.contains("onException")
                 ? new CircuitBreakerSteps(target)
                 : SharedUnitOfWorkStep.of(plain, target);
         step = AggregationErrorGuard.watch(context, plain, step);
-        step = new GuardedStep(context, definition, path, plain, step, runsCode(definition), warned);
+        step = new GuardedStep(context, definition, path, plain, step, warned);
         // The remaining wrappers must see the failure that the guard makes of an Error or a lost lock.
         step = TransactedStep.of(context, definition, plain, step);
         if (plain instanceof IdempotentConsumer consumer) {
@@ -99,44 +89,6 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
         boolean mayMarkRollback =
                 plain instanceof RollbackProcessor || definition.getParent() instanceof TransactedDefinition;
         return mayMarkRollback ? new TransactedStep.InnerStep(step) : step;
-    }
-
-    /** Whether the step calls the application's code, and has no steps or routes of its own to run. */
-    private static boolean runsCode(NamedNode definition) {
-        return CODE_STEPS.contains(definition.getShortName())
-                || (definition instanceof ToDefinition to && isBean(to.getUri()))
-                || (definition instanceof ToDynamicDefinition toD && isBean(toD.getUri()));
-    }
-
-    private static boolean isBean(@Nullable String uri) {
-        return uri != null && uri.startsWith("bean:");
-    }
-
-    private static boolean isStepOfPolicy(List<String> path) {
-        return path.stream()
-                .skip(1)
-                .filter(block -> !UNINTERCEPTED.contains(block))
-                .limit(1)
-                .anyMatch("policy"::equals);
-    }
-
-    /** Lets the Policy around a step catch the step's Error, which {@link PollerErrorGuard} has kept from it. Thread-safe. */
-    private static final class StepOfPolicy extends StepWrapper {
-
-        StepOfPolicy(Processor step) {
-            super(step);
-        }
-
-        @Override
-        public boolean process(Exchange exchange, AsyncCallback callback) {
-            if (!PollerErrorGuard.isAround(exchange)) {
-                return processor.process(exchange, callback);
-            }
-            return processor.process(exchange, done -> {
-                PollerErrorGuard.throwToWaitingCaller(exchange);
-                callback.done(done);
-            });
-        }
     }
 
     /**

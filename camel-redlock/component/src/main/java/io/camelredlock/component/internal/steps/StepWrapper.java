@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
-import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.spi.WrapAwareProcessor;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
@@ -11,13 +10,6 @@ abstract class StepWrapper extends DelegateAsyncProcessor implements WrapAwarePr
 
     StepWrapper(Processor step) {
         super(step);
-    }
-
-    /** Only an interceptor of the application calls a step in this way, and it may want to catch an Error. */
-    @Override
-    public void process(Exchange exchange) throws Exception {
-        super.process(exchange);
-        PollerErrorGuard.throwToWaitingCaller(exchange);
     }
 
     @Override
