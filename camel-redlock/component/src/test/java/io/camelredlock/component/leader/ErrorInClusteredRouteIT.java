@@ -140,6 +140,39 @@ final class ErrorInClusteredRouteIT extends TwoMembers {
     }
 
     @Test
+    void aFailoverWithoutALimitGivesUp() throws Exception {
+        shapes.put(
+                "endless",
+                route ->
+                        route.threads(1).loadBalance().failover(-1, false, true).to("direct:bare", "direct:work"));
+
+        importOneFileEach();
+
+        assertThat(journal.entries()).containsExactly("worked endless");
+    }
+
+    @Test
+    void camelStillRunsTheOtherPartsInABreakerThatFallsBack() throws Exception {
+        a.route(TestRoutes.of(r -> r.from("direct:parts")
+                .split(r.constant("bad,good"))
+                .process(exchange -> {
+                    if ("bad".equals(exchange.getMessage().getBody())) {
+                        throw new AssertionError("not fatal");
+                    }
+                    journal.write("good part");
+                })));
+        shapes.put(
+                "breaker",
+                route -> route.circuitBreaker().to("direct:parts").onFallback().process(handler));
+
+        importOneFileEach();
+
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(journal.entries()).containsExactlyInAnyOrder("good part", "handled breaker"));
+    }
+
+    @Test
     void theFileSurvivesAnErrorInACopyAStrategyOrATransaction() throws Exception {
         AggregationStrategy working = (result, part) -> {
             work(part);

@@ -20,7 +20,7 @@ final class CallStack {
         hasApplicationCaller();
     }
 
-    /** Also true on the thread of an asynchronous send, whose future takes an Error to the application. */
+    /** Also true on the thread of an asynchronous send, whose Error must not fail a sender that does not wait for it. */
     static boolean hasProducerTemplate() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith("ProducerTemplate")));

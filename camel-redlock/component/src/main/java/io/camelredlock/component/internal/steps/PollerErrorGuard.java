@@ -74,9 +74,7 @@ final class PollerErrorGuard {
     static boolean run(
             Route source, StepInProgress.Kind kind, AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
         PollerErrorGuard outer = Current.of(exchange);
-        Error earlier = outer == null ? null : outer.error();
-        if (earlier != null && !ErrorHandlerDetection.isInCompletion(exchange)) {
-            failPastHandlers(exchange, earlier);
+        if (outer != null && outer.refuses(exchange)) {
             callback.done(true);
             return true;
         }
@@ -98,10 +96,26 @@ final class PollerErrorGuard {
             callback.done(sync);
         };
         try {
-            return StepErrorGuard.run(step, exchange, () -> guard.letsPass(exchange), guard::keepUncaught, afterStep);
+            return StepErrorGuard.run(
+                    step, exchange, thrown -> guard.letsPass(exchange, thrown), guard::keepUncaught, afterStep);
         } finally {
             guard.catches = false;
         }
+    }
+
+    /** Stops an exchange that wants to begin an inner step after an Error. */
+    private boolean refuses(Exchange inside) {
+        Error earlier = error();
+        if (earlier == null || ErrorHandlerDetection.isInCompletion(inside)) {
+            return false;
+        }
+        if (exchangeId.equals(inside.getExchangeId())) {
+            // It fails when this step ends. A failure now would make a failover without a limit try for ever.
+            inside.setRouteStop(true);
+        } else {
+            failPastHandlers(inside, earlier);
+        }
+        return true;
     }
 
     /** A copy that code has made does not call itself transacted, but shares the unit of work of its original. */
@@ -114,9 +128,12 @@ final class PollerErrorGuard {
         return Thread.currentThread().equals(caller);
     }
 
-    /** Whether an Error of the step shall unwind to the application's code. If so, the guards around it note its way. */
-    private boolean letsPass(Exchange exchange) {
-        if (!CallStack.hasProducerTemplate() && !(isShieldedFromConsumer() && CallStack.hasApplicationCaller())) {
+    /** Whether an Error of the step shall unwind to code that may catch it. If so, the guards around it note its way. */
+    private boolean letsPass(Exchange exchange, Error failure) {
+        boolean mayBeCaught = unwindsToFallback(exchange, failure)
+                || CallStack.hasProducerTemplate()
+                || (isShieldedFromConsumer() && CallStack.hasApplicationCaller());
+        if (!mayBeCaught) {
             return false;
         }
         unwoundExchange = exchange;
@@ -126,6 +143,18 @@ final class PollerErrorGuard {
             inner = outer;
         }
         return true;
+    }
+
+    private boolean unwindsToFallback(Exchange exchange, Error failure) {
+        for (PollerErrorGuard outer = around; outer != null; outer = outer.around) {
+            if (outer.goesToFallback(exchange, failure)) {
+                return outer.catches;
+            }
+            if (!outer.isOnCallingThread()) {
+                return false;
+            }
+        }
+        return false;
     }
 
     /**
@@ -171,7 +200,7 @@ final class PollerErrorGuard {
         PollerErrorGuard guard = Current.of(exchange);
         return guard != null
                 && !isInTransaction(exchange)
-                && !guard.letsPass(exchange)
+                && !guard.letsPass(exchange, failure)
                 && guard.takeFrom(exchange, failure);
     }
 

@@ -4,7 +4,7 @@ package io.camelredlock.component.internal.steps;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.AsyncProcessor;
 import org.apache.camel.Exchange;
@@ -81,14 +81,14 @@ public final class StepErrorGuard {
     }
 
     static boolean run(AsyncProcessor step, Exchange exchange, AsyncCallback callback) {
-        return run(step, exchange, () -> false, Exchange::setException, callback);
+        return run(step, exchange, failure -> false, Exchange::setException, callback);
     }
 
     /** Gives an Error of the step to {@code onError}, unless {@code letsPass} says that it shall unwind as in plain Camel. */
     static boolean run(
             AsyncProcessor step,
             Exchange exchange,
-            BooleanSupplier letsPass,
+            Predicate<Error> letsPass,
             BiConsumer<Exchange, Error> onError,
             AsyncCallback callback) {
         AggregationErrorGuard.watchPart(exchange);
@@ -97,7 +97,7 @@ public final class StepErrorGuard {
         try {
             sync = step.process(exchange, end);
         } catch (Error failure) {
-            if (letsPass.getAsBoolean()) {
+            if (letsPass.test(failure)) {
                 end.returned();
                 throw failure;
             }
