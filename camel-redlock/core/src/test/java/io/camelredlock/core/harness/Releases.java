@@ -21,7 +21,8 @@ public final class Releases {
             "0.4.0", "6f88bf561eaa05e06d0734834678df7d6f742872",
             "0.5.0", "90cb39124963508b4aac180a6dcf2563af828c6a",
             "0.6.0", "9f96015379d77d89b8d0d08182a84d60e943fa0e",
-            "0.7.0", "650ab50f3070bc67310acc84603e2f338e48b07f"));
+            "0.7.0", "650ab50f3070bc67310acc84603e2f338e48b07f",
+            "0.8.0", "6e240a9afba5f4a6b35c74f0fadfadb262e23731"));
 
     private Releases() {}
 
