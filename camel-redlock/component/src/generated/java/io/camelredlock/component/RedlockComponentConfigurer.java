@@ -54,6 +54,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "extendPeriod": getOrCreateConfiguration(target).setExtendPeriod(property(camelContext, java.lang.Long.class, value)); return true;
         case "healthcheckmode":
         case "healthCheckMode": getOrCreateConfiguration(target).setHealthCheckMode(property(camelContext, java.lang.String.class, value)); return true;
+        case "healthcheckstartuplimit":
+        case "healthCheckStartupLimit": getOrCreateConfiguration(target).setHealthCheckStartupLimit(property(camelContext, java.time.Duration.class, value).toMillis()); return true;
         case "hostnameverifier":
         case "hostnameVerifier": getOrCreateConfiguration(target).setHostnameVerifier(property(camelContext, javax.net.ssl.HostnameVerifier.class, value)); return true;
         case "keyprefix":
@@ -127,6 +129,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "extendPeriod": return java.lang.Long.class;
         case "healthcheckmode":
         case "healthCheckMode": return java.lang.String.class;
+        case "healthcheckstartuplimit":
+        case "healthCheckStartupLimit": return long.class;
         case "hostnameverifier":
         case "hostnameVerifier": return javax.net.ssl.HostnameVerifier.class;
         case "keyprefix":
@@ -201,6 +205,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "extendPeriod": return getOrCreateConfiguration(target).getExtendPeriod();
         case "healthcheckmode":
         case "healthCheckMode": return getOrCreateConfiguration(target).getHealthCheckMode();
+        case "healthcheckstartuplimit":
+        case "healthCheckStartupLimit": return getOrCreateConfiguration(target).getHealthCheckStartupLimit();
         case "hostnameverifier":
         case "hostnameVerifier": return getOrCreateConfiguration(target).getHostnameVerifier();
         case "keyprefix":

@@ -83,6 +83,13 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
                     + " Each partition gets one route, with its name in the template parameter partition.")
     private final Map<String, String> partitions = new ConcurrentHashMap<>();
 
+    @Metadata(
+            description =
+                    "Whether operators can pause a namespace or job on all members, and reach this member through any other."
+                            + " Set it on all members, and give the application its own keyPrefix.",
+            defaultValue = "false")
+    private boolean clusterActions;
+
     private final RedlockConfiguration configuration = new RedlockConfiguration();
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
     private final ServiceLifecycle lifecycle = new ServiceLifecycle(
@@ -202,6 +209,15 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
         configuration.setHealthCheckMode(healthCheckMode);
     }
 
+    public long getHealthCheckStartupLimit() {
+        return configuration.getHealthCheckStartupLimit();
+    }
+
+    /** Sets when {@code healthCheckMode=startup} reports UP even without Redis; 0 for never. */
+    public void setHealthCheckStartupLimit(long healthCheckStartupLimit) {
+        configuration.setHealthCheckStartupLimit(healthCheckStartupLimit);
+    }
+
     @Override
     public long getResignWhenIdle() {
         return resignWhenIdle;
@@ -256,6 +272,18 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
         Map<String, String> copy = Map.copyOf(partitions); // Camel may pass our own map
         this.partitions.clear();
         this.partitions.putAll(copy);
+    }
+
+    public boolean isClusterActions() {
+        return clusterActions;
+    }
+
+    /**
+     * Sets whether this member obeys {@link RedlockAdmin#pause} and {@link RedlockAdmin#relay}. Set it on all members, before
+     * the service starts. The member then begins no work while it cannot read the pauses from Redis.
+     */
+    public void setClusterActions(boolean clusterActions) {
+        this.clusterActions = clusterActions;
     }
 
     public @Nullable String getNodes() {

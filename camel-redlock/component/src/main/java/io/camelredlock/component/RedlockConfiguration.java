@@ -194,11 +194,19 @@ public class RedlockConfiguration {
 
     @UriParam(
             description =
-                    "readiness reports DOWN after one ttl without a quorum and during shutdown; detailsOnly always reports UP; startup reports DOWN until this member could first get a free lock, for at most 2 minutes, and UP from then on.",
+                    "readiness reports DOWN after one ttl without a quorum and during shutdown; detailsOnly always reports UP; startup reports DOWN until this member could first get a free lock, for at most healthCheckStartupLimit, and UP from then on.",
             label = "health",
             enums = "readiness,detailsOnly,startup",
             defaultValue = "readiness")
     private String healthCheckMode = HealthCheckMode.readiness.name();
+
+    @UriParam(
+            description =
+                    "When healthCheckMode=startup reports UP even without Redis; 0 for never. After 2 minutes, a quorum suffices in any case.",
+            label = "health",
+            javaType = "java.time.Duration",
+            defaultValue = "120000")
+    private long healthCheckStartupLimit = 120_000;
 
     public @Nullable String getNodes() {
         return nodes;
@@ -471,5 +479,17 @@ public class RedlockConfiguration {
 
     public void setHealthCheckMode(String healthCheckMode) {
         this.healthCheckMode = HealthCheckMode.parse(healthCheckMode).name();
+    }
+
+    public long getHealthCheckStartupLimit() {
+        return healthCheckStartupLimit;
+    }
+
+    public void setHealthCheckStartupLimit(long healthCheckStartupLimit) {
+        if (healthCheckStartupLimit < 0) {
+            throw new IllegalArgumentException("healthCheckStartupLimit " + healthCheckStartupLimit
+                    + " must not be negative: give a duration, or 0 for no limit");
+        }
+        this.healthCheckStartupLimit = healthCheckStartupLimit;
     }
 }

@@ -27,7 +27,7 @@ final class EngineHealth {
                 .filter(check -> check.isEnabled() && !registry.isExcluded(check));
     }
 
-    /** Describes each engine in one line. Anybody may read the line, so it names no hosts, members or errors. */
+    /** Describes each engine in one line. Anybody may read the line, so it names no hosts, members, reasons or errors. */
     static Stream<String> summaries(CamelContext context) {
         return checks(context)
                 .map(check -> check.getId() + ": " + describe(check.call().getDetails()));
@@ -53,11 +53,23 @@ final class EngineHealth {
             if (namespace.get("idleRoutes") instanceof List<?> idle && !idle.isEmpty()) {
                 line.add("ROUTES NOT STARTED " + idle);
             }
+            if (namespace.get("failingRoutes") instanceof List<?> failing && !failing.isEmpty()) {
+                line.add("ROUTES FAILING " + valuesOf("route", failing));
+            }
+        }
+        if (details.get("pauses") instanceof List<?> pauses) {
+            line.add("PAUSED " + valuesOf("name", pauses));
         }
         if (details.get("duplicateJobs") instanceof Map<?, ?> jobs) {
             line.add("DUPLICATE JOBS " + jobs.keySet());
         }
         return line.toString();
+    }
+
+    private static List<String> valuesOf(String key, List<?> maps) {
+        return maps.stream()
+                .map(map -> String.valueOf(((Map<?, ?>) map).get(key)))
+                .toList();
     }
 
     /** Any other wait would only concern a lock whose holder has crashed, and there may be none. */

@@ -15,6 +15,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.camel.CamelContext;
@@ -27,6 +29,7 @@ import org.apache.camel.impl.health.AbstractHealthCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
@@ -172,6 +175,30 @@ final class SpringBootHealthIT {
             assertThat(get(application, "").body())
                     .contains("redlock: NO QUORUM")
                     .doesNotContain("127.0.0.1");
+        }
+    }
+
+    @Test
+    void theDescriptionNamesAFailingRouteButNotItsError(RedisNodes nodes, @TempDir Path folder) throws Exception {
+        Path inbox = folder.resolve("secret-inbox");
+        try (ConfigurableApplicationContext application = start(nodes)) {
+            CamelContext camel = application.getBean(CamelContext.class);
+            RouteBuilder.addRoutes(
+                    camel,
+                    r -> r.from("master:orders:file:" + inbox + "?autoCreate=false&directoryMustExist=true")
+                            .routeId("import")
+                            .stop());
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(get(application, "").body())
+                            .contains("\"UP\"", "orders=leader, ROUTES FAILING [import]")
+                            .doesNotContain("secret-inbox"));
+            assertThat(EngineHealth.checks(camel)
+                            .map(check -> check.call().getMessage().orElse("")))
+                    .containsExactly("this member leads, but these routes fail: [import]");
+
+            Files.createDirectory(inbox);
+            await().atMost(PATIENCE).until(() -> get(application, "").body().contains("orders=leader, reports=leader"));
         }
     }
 

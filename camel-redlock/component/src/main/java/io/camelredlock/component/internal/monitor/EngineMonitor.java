@@ -55,8 +55,8 @@ public final class EngineMonitor {
         meters.watch(engine.redlock());
         meters.watch(engine.counters());
         QuorumWatch quorum = new QuorumWatch(engine);
-        StartupReadiness startup =
-                new StartupReadiness(engine.redlock(), engine.redlock().ticker()::nanos);
+        StartupReadiness startup = new StartupReadiness(
+                engine.redlock(), options.startupLimit(), engine.redlock().ticker()::nanos);
         running = new Running(engine, meters, quorum, startup, label);
         engine.repeat(QUORUM_PERIOD, "check the quorum", () -> {
             startup.isOver();
@@ -131,6 +131,11 @@ public final class EngineMonitor {
     boolean isStarting() {
         Running open = running;
         return open == null || !open.startup().isOver();
+    }
+
+    String describeStartupLimit() {
+        Running open = running;
+        return open == null ? "" : open.startup().describeLimit();
     }
 
     /** Removes the health check and the MBeans. */

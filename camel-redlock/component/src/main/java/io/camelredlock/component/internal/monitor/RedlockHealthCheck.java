@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.camel.health.HealthCheck.State;
 import org.apache.camel.health.HealthCheckResultBuilder;
 import org.apache.camel.impl.health.AbstractHealthCheck;
 
@@ -68,6 +70,9 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
             return Optional.of(
                     "this member leads, but these routes do not work: " + SafeText.line(service.idleRoutes()));
         }
+        if (report instanceof ServiceReport service && !service.failingRoutes().isEmpty()) {
+            return Optional.of("this member leads, but these routes fail: " + SafeText.line(service.failingRoutes()));
+        }
         return engine.takeoverWait()
                 .filter(wait -> wait.cause() == TakeoverCause.UNCONFIRMED_MASTER)
                 .map(TakeoverDelay::message);
@@ -83,9 +88,9 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
                 : Optional.empty();
     }
 
-    private static String whyStarting(EngineState engine) {
-        return "this member cannot get a lock yet, and turns UP when it can, or " + StartupReadiness.LIMIT.toSeconds()
-                + " s after its start. " + obstacle(engine);
+    private String whyStarting(EngineState engine) {
+        return "this member cannot get a lock yet, and turns UP when it can" + monitor.describeStartupLimit() + ". "
+                + obstacle(engine);
     }
 
     private static String obstacle(EngineState engine) {

@@ -34,6 +34,15 @@ public record ServiceReport(
                 .toList();
     }
 
+    /** The routes of all namespaces whose consumers fail while this member leads. */
+    List<String> failingRoutes() {
+        return namespaces.stream()
+                .flatMap(namespace -> namespace.failingRoutes().stream())
+                .map(FailingRoute::route)
+                .distinct()
+                .toList();
+    }
+
     @Override
     public Map<String, Object> asMap() {
         Map<String, Object> map = new LinkedHashMap<>();

@@ -11,18 +11,21 @@ import java.util.function.LongSupplier;
 final class StartupReadiness {
 
     /**
-     * After this time the member counts as started anyway. It is longer than the first takeover wait with the default
-     * options or the preset, which is at most about 100 s.
+     * After this time a quorum suffices, so that recurring waits hold no member back. It is longer than the first takeover
+     * wait with the default options or the preset, which is at most about 100 s.
      */
-    static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration QUORUM_SUFFICES = Duration.ofMinutes(2);
 
     private final Redlock redlock;
+    private final Duration limit;
     private final LongSupplier nanos;
     private final long openedNanos;
     private volatile boolean isOver;
 
-    StartupReadiness(Redlock redlock, LongSupplier nanos) {
+    /** After the limit, unless that is zero, the member counts as started even without Redis. */
+    StartupReadiness(Redlock redlock, Duration limit, LongSupplier nanos) {
         this.redlock = redlock;
+        this.limit = limit;
         this.nanos = nanos;
         this.openedNanos = nanos.getAsLong();
     }
@@ -32,10 +35,21 @@ final class StartupReadiness {
      * outage may begin before the first probe.
      */
     boolean isOver() {
-        if (!isOver && (nanos.getAsLong() - openedNanos >= LIMIT.toNanos() || couldGetLock())) {
+        if (!isOver && (hasWaitedEnough() || couldGetLock())) {
             isOver = true;
         }
         return isOver;
+    }
+
+    private boolean hasWaitedEnough() {
+        Duration age = Duration.ofNanos(nanos.getAsLong() - openedNanos);
+        return (!limit.isZero() && age.compareTo(limit) >= 0)
+                || (age.compareTo(QUORUM_SUFFICES) >= 0 && redlock.hasQuorum());
+    }
+
+    /** Continues the sentence which says that the member turns UP when it can get a lock. */
+    String describeLimit() {
+        return limit.isZero() ? "" : ", or " + limit.toSeconds() + " s after its start";
     }
 
     /**

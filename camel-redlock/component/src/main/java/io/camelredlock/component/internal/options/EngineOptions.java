@@ -26,15 +26,21 @@ import redis.clients.jedis.DefaultRedisCredentials;
  *
  * @param embedded present for {@code nodes=embedded}; {@code connection} then lacks the address
  * @param presetNote what the preset has set, for the log; empty without a preset
+ * @param startupLimit the option {@code healthCheckStartupLimit}
  */
 public record EngineOptions(
-        JedisOptions connection, RedlockOptions rules, Optional<EmbeddedRedis> embedded, String presetNote) {
+        JedisOptions connection,
+        RedlockOptions rules,
+        Optional<EmbeddedRedis> embedded,
+        String presetNote,
+        Duration startupLimit) {
 
     public static EngineOptions of(Supplier<RedlockConfiguration> current, SSLContextParametersAware owner) {
         JarVersionCheck.checkOnce(); // first, because an older core may lack one of the options
         RedlockConfiguration settings = current.get();
         JedisOptionsBuilder connection = connection(settings);
         String presetNote = Preset.describe(settings);
+        Duration startupLimit = Duration.ofMillis(settings.getHealthCheckStartupLimit());
         if (EmbeddedRedis.isAskedFor(settings.getNodes())) {
             // The embedded Redis ignores these options. They come from the profile for production, and would lead to
             // its servers or make the first lock wait.
@@ -44,7 +50,7 @@ public record EngineOptions(
                     .credentialsProvider(null)
                     .addressLag(Duration.ZERO);
             EmbeddedRedis redis = new EmbeddedRedis(owner.getCamelContext(), connection);
-            return new EngineOptions(connection.build(), rules(settings), Optional.of(redis), presetNote);
+            return new EngineOptions(connection.build(), rules(settings), Optional.of(redis), presetNote, startupLimit);
         }
         SSLContextParameters own = settings.getSslContextParameters();
         ifSet(
@@ -54,7 +60,8 @@ public record EngineOptions(
                 withLivePassword(connection.build(), connection, current),
                 rules(settings),
                 Optional.empty(),
-                presetNote);
+                presetNote,
+                startupLimit);
     }
 
     private static SSLSocketFactory socketFactory(SSLContextParameters tls, CamelContext context) {

@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.monitor;
 import static io.camelredlock.component.Internals.lifecycleOf;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockComponent;
@@ -13,6 +14,7 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.camel.CamelContext;
 import org.apache.camel.health.HealthCheck;
@@ -29,6 +31,8 @@ final class StartupHealthIT {
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
+
+    private static final Duration TWO_MINUTES = Duration.ofMinutes(2);
 
     private static TestMember member(String nodes) {
         TestMember member = TestMember.of(nodes, "a");
@@ -99,7 +103,7 @@ final class StartupHealthIT {
         try (TestMember member = member(nodes.addresses())) {
             member.service.setTakeover(Takeover.STRICT);
             Redlock engine = member.start().service.redlock();
-            StartupReadiness withoutLimit = new StartupReadiness(engine, () -> 0);
+            StartupReadiness withoutLimit = new StartupReadiness(engine, Duration.ZERO, () -> 0);
 
             await().atMost(PATIENCE).until(withoutLimit::isOver);
 
@@ -115,8 +119,8 @@ final class StartupHealthIT {
             assertThat(health(member).getMessage().orElseThrow()).contains("no quorum", "120 s after its start");
 
             AtomicLong nanos = new AtomicLong(-5);
-            StartupReadiness watch = new StartupReadiness(member.service.redlock(), nanos::get);
-            nanos.addAndGet(StartupReadiness.LIMIT.toNanos() - 1);
+            StartupReadiness watch = new StartupReadiness(member.service.redlock(), TWO_MINUTES, nanos::get);
+            nanos.addAndGet(TWO_MINUTES.toNanos() - 1);
             assertThat(watch.isOver()).isFalse();
             nanos.incrementAndGet();
             assertThat(watch.isOver()).isTrue();
@@ -134,6 +138,55 @@ final class StartupHealthIT {
 
             assertThat(check(context, "redlock-component").callReadiness().getState())
                     .isEqualTo(State.DOWN);
+        }
+    }
+
+    @Test
+    void turnsUpAtTheChosenLimit(RedisNodes nodes) throws Exception {
+        try (TestMember member = member(nodes.addresses())) {
+            member.service.setPassword("wrong");
+            member.service.setHealthCheckStartupLimit(200);
+            member.start();
+
+            await().atMost(PATIENCE).until(() -> health(member).getState() == State.UP);
+            assertThat(member.service.redlock().hasQuorum()).isFalse();
+            assertThatThrownBy(() -> member.service.setHealthCheckStartupLimit(-1))
+                    .hasMessageContaining("healthCheckStartupLimit -1");
+        }
+    }
+
+    @Test
+    void withoutALimitAWrongPasswordNeverTurnsUp(RedisNodes nodes) throws Exception {
+        try (TestMember member = member(nodes.get(0).address())) {
+            member.service.setPassword("wrong");
+            member.service.setHealthCheckStartupLimit(0);
+            AtomicLong nanos = new AtomicLong();
+            StartupReadiness watch = new StartupReadiness(member.start().service.redlock(), Duration.ZERO, nanos::get);
+            await().atMost(PATIENCE)
+                    .until(() -> health(member).getMessage().orElseThrow().contains("password"));
+
+            nanos.set(Duration.ofDays(400).toNanos());
+
+            assertThat(watch.isOver()).isFalse();
+            assertThat(health(member).getState()).isEqualTo(State.DOWN);
+            assertThat(health(member).getMessage().orElseThrow()).doesNotContain("after its start");
+        }
+    }
+
+    @ParameterizedTest(name = "a limit of {0} minutes")
+    @ValueSource(ints = {0, 10})
+    void afterTwoMinutesAQuorumSuffices(int minutes, RedisNodes nodes) throws Exception {
+        nodes.get(0).flush();
+        try (TestMember member = member(nodes.get(0).address()).start()) {
+            Redlock engine = member.service.redlock();
+            AtomicLong nanos = new AtomicLong();
+            StartupReadiness watch = new StartupReadiness(engine, Duration.ofMinutes(minutes), nanos::get);
+            await().atMost(PATIENCE).until(() -> engine.takeoverDelay().isPresent());
+
+            nanos.set(TWO_MINUTES.toNanos() - 1);
+            assertThat(watch.isOver()).isFalse();
+            nanos.incrementAndGet();
+            assertThat(watch.isOver()).isTrue();
         }
     }
 }
