@@ -66,7 +66,7 @@ final class JobLedger {
     /** Remembers a tick until it is clear whether another member has run it. */
     void gaveUp(long tick, JobState seen) {
         synchronized (givenUp) {
-            if (givenUp.size() < MOST_TICKS && schedule.pause() == 0) {
+            if (givenUp.size() < MOST_TICKS && schedule.fixedDelay() == 0) {
                 givenUp.add(tick);
             }
         }
@@ -103,8 +103,8 @@ final class JobLedger {
     }
 
     /** The time before which no new tick may begin, or -1. */
-    long pauseEnd() {
-        return schedule.pause() == 0 || ended.get() < 0 ? -1 : ended.get() + schedule.pause();
+    long delayEnd() {
+        return schedule.fixedDelay() == 0 || ended.get() < 0 ? -1 : ended.get() + schedule.fixedDelay();
     }
 
     long finished() {
@@ -113,7 +113,7 @@ final class JobLedger {
 
     /** Returns the first firing after the recorded state that some member should run. */
     long due(JobState state) {
-        return Math.max(schedule.due(state.latest(), since), pauseEnd());
+        return Math.max(schedule.due(state.latest(), since), delayEnd());
     }
 
     /**
@@ -138,7 +138,7 @@ final class JobLedger {
 
     /** Counts the ticks that the run passes. The caller holds the lock. */
     void began(JobState before, JobState run, long scheduledSince, String member) {
-        if (schedule.pause() == 0) {
+        if (schedule.fixedDelay() == 0) {
             countPassed(before, run, scheduledSince);
         }
         since = scheduledSince;
@@ -198,8 +198,8 @@ final class JobLedger {
     JobStatus status() {
         JobState state = known;
         String member = runner;
-        // A pause begins only when the run ends, however long that takes.
-        boolean isUnforeseen = state.latest() < 0 || schedule.hasGaps() || (schedule.pause() > 0 && member != null);
+        // A fixed delay begins only when the run ends, however long that takes.
+        boolean isUnforeseen = state.latest() < 0 || schedule.hasGaps() || (schedule.fixedDelay() > 0 && member != null);
         long due = isUnforeseen ? Schedule.NEVER : due(state);
         return new JobStatus(
                 name,

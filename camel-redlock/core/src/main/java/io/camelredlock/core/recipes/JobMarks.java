@@ -40,10 +40,10 @@ record JobMarks(Redlock redlock, String name, Schedule schedule) {
 
     /**
      * Marks the tick as finished. It first writes when the run ended, so that whoever finds the tick finished can also
-     * tell when the pause after it is over.
+     * tell when the delay after it is over.
      */
     CompletionStage<Void> writeFinished(long tick, long end, Duration timeout) {
-        CompletionStage<Void> ended = schedule.pause() == 0
+        CompletionStage<Void> ended = schedule.fixedDelay() == 0
                 ? CompletableFuture.completedStage(null)
                 : marks(ENDED, timeout).writeAsync(name, end);
         return ended.thenCompose(written -> marks(FINISHED, timeout).writeAsync(name, tick));
@@ -51,7 +51,7 @@ record JobMarks(Redlock redlock, String name, Schedule schedule) {
 
     /** Keeps sending all marks of a run that has ended, and keeps the lock meanwhile. Returns false if the lock is lost. */
     boolean keepWriting(JobState ended, long end, Lease lease) {
-        if (schedule.pause() > 0) {
+        if (schedule.fixedDelay() > 0) {
             marks(ENDED, Duration.ZERO).keepWriting(name, end, lease);
         }
         if (ended.fits()) {
@@ -60,9 +60,9 @@ record JobMarks(Redlock redlock, String name, Schedule schedule) {
         return marks(FINISHED, Duration.ZERO).keepWriting(name, ended.tick(), lease);
     }
 
-    /** Returns when the last run of a job with a pause ended, or -1. */
+    /** Returns when the last run of a job with a fixed delay ended, or -1. */
     CompletionStage<Long> readEnd(Duration timeout) {
-        return schedule.pause() == 0
+        return schedule.fixedDelay() == 0
                 ? CompletableFuture.completedStage(-1L)
                 : marks(ENDED, timeout).readAsync(name).thenApply(end -> end.orElse(-1));
     }

@@ -58,7 +58,7 @@ final class JobThreads {
 
     private final AtomicReference<@Nullable JobRun> ready = new AtomicReference<>();
     private final AtomicInteger undecided = new AtomicInteger();
-    private final AtomicLong awaitedPause = new AtomicLong(-1);
+    private final AtomicLong awaitedDelay = new AtomicLong(-1);
     private final AtomicLong finishedAtLastWin = new AtomicLong(-1);
     private final AtomicInteger unusedWins = new AtomicInteger();
     private volatile long queuedAt;
@@ -113,7 +113,7 @@ final class JobThreads {
                 run.ifPresent(this::handOver);
             }
             if (run.isEmpty()) {
-                fireAfterPause(fired);
+                fireAfterDelay(fired);
             }
         });
         leaveIfFutile(here, FIRST_LOOK);
@@ -184,18 +184,18 @@ final class JobThreads {
     }
 
     /**
-     * Fires a job with a fixed delay when its pause is over. The scheduler counts its pause from a firing that ran
-     * nothing, which could double the pause. The member of the last run gets a head start, because its scheduler fires
+     * Fires a job with a fixed delay when its delay is over. The scheduler counts its delay from a firing that ran
+     * nothing, which could double the delay. The member of the last run gets a head start, because its scheduler fires
      * on time.
      */
-    private void fireAfterPause(long fired) {
-        long end = ledger.pauseEnd();
-        if (end <= fired || awaitedPause.getAndSet(end) == end) {
+    private void fireAfterDelay(long fired) {
+        long end = ledger.delayEnd();
+        if (end <= fired || awaitedDelay.getAndSet(end) == end) {
             return;
         }
         long headStart = Math.min(marks.schedule().earliness(), PATIENCE.toMillis()) + 1;
         later(Duration.ofMillis(Math.max(0, end - redlock.ticker().wallMillis()) + headStart), () -> {
-            if (ledger.pauseEnd() == end && !work.isRunning()) {
+            if (ledger.delayEnd() == end && !work.isRunning()) {
                 queue(Instant.ofEpochMilli(marks.schedule().tickOf(end)));
             }
         });

@@ -25,19 +25,19 @@ public final class Schedule {
     private final Function<Instant, @Nullable Instant> firings;
     private final long period;
     private final long slack;
-    private final long pause;
+    private final long fixedDelay;
     private final BooleanSupplier hasGaps;
 
     private Schedule(
             Function<Instant, @Nullable Instant> firings,
             long period,
             long slack,
-            long pause,
+            long fixedDelay,
             BooleanSupplier hasGaps) {
         this.firings = firings;
         this.period = period;
         this.slack = slack;
-        this.pause = pause;
+        this.fixedDelay = fixedDelay;
         this.hasGaps = hasGaps;
     }
 
@@ -62,7 +62,7 @@ public final class Schedule {
     }
 
     /**
-     * Creates a schedule that pauses for at least this long after the end of each run, on whichever member. Its ticks are
+     * Creates a schedule that waits for at least this long after the end of each run, on whichever member. Its ticks are
      * named like those of {@link #every}, but none counts as dropped.
      */
     public static Schedule withFixedDelay(Duration pause) {
@@ -72,12 +72,12 @@ public final class Schedule {
 
     /** Returns a copy whose ticks are the starts of the slots in which it fires. The slots are aligned to UTC. */
     public Schedule inSlotsOf(Duration length) {
-        return new Schedule(firings, positive("period", length), slack, pause, hasGaps);
+        return new Schedule(firings, positive("period", length), slack, fixedDelay, hasGaps);
     }
 
     /** Returns a copy for an application that leaves out some firings, as on holidays. While the condition holds, the job is never overdue, and a tick that no member fired does not count as dropped. */
     public Schedule withGapsIf(BooleanSupplier condition) {
-        return new Schedule(firings, period, slack, pause, () -> hasGaps() || condition.getAsBoolean());
+        return new Schedule(firings, period, slack, fixedDelay, () -> hasGaps() || condition.getAsBoolean());
     }
 
     private static long positive(String option, Duration value) {
@@ -123,7 +123,7 @@ public final class Schedule {
             return Instant.ofEpochMilli(tickOf(scheduledTime(fired).toEpochMilli()));
         }
         long now = fired.toEpochMilli();
-        boolean isTaken = pause == 0 && tickOf(now) <= previous.toEpochMilli();
+        boolean isTaken = fixedDelay == 0 && tickOf(now) <= previous.toEpochMilli();
         return Instant.ofEpochMilli(tickOf(isTaken ? now + earliness() : now));
     }
 
@@ -201,8 +201,8 @@ public final class Schedule {
     }
 
     /** The least time between two runs, or 0. */
-    long pause() {
-        return pause;
+    long fixedDelay() {
+        return fixedDelay;
     }
 
     /** How long after a fire time a healthy member may fire. */

@@ -63,7 +63,7 @@ final class WaitingTick {
             if (unread == null) {
                 ledger.learn(state);
             }
-            if (tick.seen().isDone(time) || isPausing(tick.seen())) {
+            if (tick.seen().isDone(time) || isInDelay(tick.seen())) {
                 skipFinished(tick);
             } else {
                 enqueue(tick).run();
@@ -81,9 +81,9 @@ final class WaitingTick {
         });
     }
 
-    /** Whether a job with a fixed delay must still pause after its last run. A repeat of a cut-off run need not. */
-    private boolean isPausing(JobState state) {
-        return !state.isOpen() && redlock.ticker().wallMillis() < ledger.pauseEnd();
+    /** Whether a job with a fixed delay must still wait after its last run. A repeat of a cut-off run need not. */
+    private boolean isInDelay(JobState state) {
+        return !state.isOpen() && redlock.ticker().wallMillis() < ledger.delayEnd();
     }
 
     synchronized boolean isWaiting() {
@@ -160,7 +160,7 @@ final class WaitingTick {
         marks.read(Duration.ZERO).whenComplete((read, unread) -> {
             JobState state = unread == null ? read : tick.seen();
             boolean isDone = state.isDone(tick.time());
-            if (!isDone && state.tick() != tick.time() && marks.schedule().pause() == 0) {
+            if (!isDone && state.tick() != tick.time() && marks.schedule().fixedDelay() == 0) {
                 LOG.warn("This member gives up {}, which has not begun: {}", ledger.describe(tick.time()), reason);
                 ledger.gaveUp(tick.time(), state);
             }
@@ -174,7 +174,7 @@ final class WaitingTick {
 
     /** Only a read under the lease counts: another member may have finished between an earlier read and the grant. */
     private void decide(Tick tick, Lease lease, JobState before) {
-        if (before.isDone(tick.time()) || isPausing(before)) {
+        if (before.isDone(tick.time()) || isInDelay(before)) {
             lease.releaseAsync();
             ledger.gaveUp(tick.time(), tick.seen());
             ledger.learn(before);
