@@ -12,7 +12,7 @@ import java.util.List;
  * @param reason for LOST, INELIGIBLE and FAILED, the cause, worded for operators; for GRANTED, {@link #NEW},
  *     {@link #MARKED} or empty; otherwise empty
  * @param evidence the state of the node's data and clock
- * @param members for {@link Verb#STAND}, the registered members; otherwise empty
+ * @param members for {@link Verb#STAND}, the registered members; otherwise empty, unless the {@link Verb} says so
  */
 public record Answer(
         Outcome outcome, List<Long> fences, Present present, String reason, Evidence evidence, List<Member> members) {

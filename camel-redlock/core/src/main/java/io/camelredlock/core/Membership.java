@@ -6,6 +6,7 @@ import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.election.MemberTable;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.time.ResettableTimer;
@@ -151,6 +152,26 @@ public final class Membership {
     }
 
     /**
+     * Asks the nodes for the members now. It waits for every node, for at most the node timeout.
+     *
+     * @return the sorted ids that any node lists; fails with {@link QuorumUnreachableException} if too few nodes answered
+     */
+    public CompletionStage<Set<String>> read() {
+        Command stand = stand(Duration.ZERO, "");
+        return callbacks.deliver(
+                new Round(nodes, serial, votes -> false).ask(node -> stand).thenApply(this::listedBy));
+    }
+
+    private Set<String> listedBy(Votes votes) {
+        if (!nodes.quorum().isReachedBy(votes.granted())) {
+            throw QuorumFailure.of("reading the list '" + list + "'", nodes.quorum(), votes.list());
+        }
+        SortedSet<String> ids = new TreeSet<>();
+        votes.each(Vote.Kind.GRANTED, (vote, node) -> vote.answer().members().forEach(member -> ids.add(member.id())));
+        return Collections.unmodifiableSortedSet(ids);
+    }
+
+    /**
      * Starts to watch the members.
      *
      * @param changed runs on the callback executor after each change; adding it twice has no effect
@@ -194,9 +215,13 @@ public final class Membership {
     }
 
     private void ask(Duration stay, String who, CompletableFuture<Void> done) {
-        List<Resource> named = list.equals(Resource.MEMBERS) ? List.of() : List.of(list);
-        Command stand = new Command(Verb.STAND, named, List.of(), stay.toMillis(), List.of(), who);
+        Command stand = stand(stay, who);
         new Round(nodes, serial, new RefreshRound(++refreshes, done)).start(node -> stand);
+    }
+
+    private Command stand(Duration stay, String who) {
+        List<Resource> named = list.equals(Resource.MEMBERS) ? List.of() : List.of(list);
+        return new Command(Verb.STAND, named, List.of(), stay.toMillis(), List.of(), who);
     }
 
     private void schedule() {

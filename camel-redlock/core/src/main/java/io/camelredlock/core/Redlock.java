@@ -53,6 +53,7 @@ public final class Redlock implements AutoCloseable {
     private final ThreadHolds threadHolds;
     private final UnlockTracker lockOwners;
     private final MarkRetries retries;
+    private final Pauses pauses;
     private final Shutdown shutdown;
 
     /** Creates an engine on at least one node. The engine starts the nodes now and closes them when it closes. */
@@ -76,10 +77,13 @@ public final class Redlock implements AutoCloseable {
         membership = new Membership(group, callbacks, registry.notifications());
         retries = new MarkRetries(timers, options);
         registry.notifications().whenAvailable(retries::nodeIsAvailable);
+        pauses = new Pauses(group, retries, callbacks, environment.ticker(), this::takeoverDelay);
+        registry.notifications().whenAvailable(pauses::poll);
         shutdown = new Shutdown(() -> CompletableFuture.allOf(
                 membership.close(),
                 registry.close().thenRun(() -> leases.roll().ifPresent(RollCallSender::leave)),
-                retries.close()));
+                retries.close(),
+                pauses.close()));
         group.all().forEach(node -> node.start(registry.notifications()));
     }
 
@@ -233,6 +237,11 @@ public final class Redlock implements AutoCloseable {
      */
     public Marks marks(String name, Duration retention) {
         return new Marks(new MarkRounds(group, retention), retries, callbacks, name, Duration.ZERO);
+    }
+
+    /** Returns the names that operators have paused on all members. */
+    public Pauses pauses() {
+        return pauses;
     }
 
     /** Returns the operator's view of the locks. */

@@ -51,13 +51,20 @@ public enum Verb {
      * number that each removed line may have. OK with all entries and their scores as members, or LOST: absent if the
      * line has vanished, other if the call is outdated. Only {@link Takeover#ROLL_CALL} sends it.
      */
-    ROLL;
+    ROLL,
+    /**
+     * Merges lines into the list of pauses, which never expires. The tokens are the digest that the node last answered, and
+     * then the lines. Each replaces the line of its name if that is damaged or earlier: by version, then {@code resumed} before
+     * {@code paused}, then by bytes. OK with members whose ids are a digest of the list and, if that differs from the first
+     * token, all lines. An engine sends it only after {@link Pauses#start}.
+     */
+    PAUSES;
 
     /** Returns whether the verb deletes our keys, and so must reach the node even after a reconnect. */
     public boolean isRelease() {
         return switch (this) {
             case RELEASE, UNDO -> true;
-            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, INSPECT, VERIFY, FORCE, STAND, MARK, LIST, ROLL -> false;
+            case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, INSPECT, VERIFY, FORCE, STAND, MARK, LIST, ROLL, PAUSES -> false;
         };
     }
 }

@@ -29,6 +29,7 @@ final class ArchitectureTest {
                     "takeover",
                     "round",
                     "mark",
+                    "pause",
                     "roll",
                     "lease",
                     "acquire",

@@ -28,7 +28,8 @@ final class RandomSteps {
     /** Longer than any lease. */
     private static final long CLOCK_STEP_MILLIS = 120_000;
 
-    private static final Verb[] VERBS = EnumSet.complementOf(EnumSet.of(Verb.STAND, Verb.MARK, Verb.LIST, Verb.ROLL))
+    private static final Verb[] VERBS = EnumSet.complementOf(
+                    EnumSet.of(Verb.STAND, Verb.MARK, Verb.LIST, Verb.ROLL, Verb.PAUSES))
             .toArray(Verb[]::new);
 
     private final ModelAndRedis both;

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -32,6 +33,9 @@ final class JobLedger {
 
     private final String name;
     private final Schedule schedule;
+    private final JobPause pause;
+    private final AtomicLong lastOwed = new AtomicLong(-1);
+    private final AtomicInteger runsHere = new AtomicInteger();
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
     private final NavigableSet<Long> givenUp = new TreeSet<>();
     private final AtomicLong ended = new AtomicLong(-1);
@@ -41,9 +45,14 @@ final class JobLedger {
     private volatile @Nullable String runner;
     private volatile long since = -1;
 
-    JobLedger(String name, Schedule schedule) {
+    JobLedger(String name, Schedule schedule, JobPause pause) {
         this.name = name;
         this.schedule = schedule;
+        this.pause = pause;
+    }
+
+    JobPause pause() {
+        return pause;
     }
 
     void addListener(Consumer<Event> listener) {
@@ -61,6 +70,23 @@ final class JobLedger {
     void dropped(long tick, String reason) {
         LOG.warn("Dropped {}: {}", describe(tick), reason);
         count(Event.DROPPED);
+    }
+
+    /** Logs, once, a tick from before the pause that the pause has skipped. */
+    void skippedOwed(long tick) {
+        if (schedule.fixedDelay() == 0 && lastOwed.getAndAccumulate(tick, Math::max) < tick) {
+            LOG.warn("Skipped {}: no member had begun it when an operator paused the job", describe(tick));
+        }
+    }
+
+    /** Looks for such a tick between the recorded state and a later tick. No other member may have the lock. */
+    void findOwed(JobState state, long laterTick) {
+        if (state.latest() >= 0 && pause.beganAfter(state.latest()) && !schedule.hasGaps()) {
+            long firing = nextFiring(state);
+            if (firing < laterTick && pause.beganAfter(firing + schedule.slack())) {
+                skippedOwed(schedule.tickOf(firing));
+            }
+        }
     }
 
     /** Remembers a tick until it is clear whether another member has run it. */
@@ -113,6 +139,11 @@ final class JobLedger {
 
     /** Returns the first firing after the recorded state that some member should run. */
     long due(JobState state) {
+        return Math.max(schedule.due(state.latest(), Math.max(since, pause.skippedUntil())), delayEnd());
+    }
+
+    /** Like {@link #due}, but also finds a firing that a pause has skipped. */
+    long nextFiring(JobState state) {
         return Math.max(schedule.due(state.latest(), since), delayEnd());
     }
 
@@ -128,20 +159,23 @@ final class JobLedger {
 
     /** Removes and returns the abandoned ticks that a later run skipped. Discards those already covered. */
     private NavigableSet<Long> takePassed(JobState state) {
+        NavigableSet<Long> passed;
         synchronized (givenUp) {
             givenUp.removeIf(tick -> tick <= state.finished() || tick == state.tick());
-            NavigableSet<Long> passed = new TreeSet<>(givenUp.headSet(state.tick(), false));
+            passed = new TreeSet<>(givenUp.headSet(state.tick(), false));
             givenUp.removeAll(passed);
-            return passed;
         }
+        passed.removeIf(pause::hasSkippedTick);
+        return passed;
     }
 
     /** Counts the ticks that the run passes. The caller holds the lock. */
     void began(JobState before, JobState run, long scheduledSince, String member) {
         if (schedule.fixedDelay() == 0) {
-            countPassed(before, run, scheduledSince);
+            countPassed(before, run, Math.max(scheduledSince, pause.skippedUntil()));
         }
         since = scheduledSince;
+        findOwed(before, run.tick());
         runsOn(member);
         known = run;
     }
@@ -169,6 +203,15 @@ final class JobLedger {
                     passed.size() == 1 ? "" : " and " + (passed.size() - 1) + " more");
             passed.forEach(tick -> count(Event.DROPPED));
         }
+    }
+
+    /** Counts the runs on this member. One that has lost its lock may overlap with the next. */
+    void addRunsHere(int change) {
+        runsHere.addAndGet(change);
+    }
+
+    boolean isRunningHere() {
+        return runsHere.get() > 0;
     }
 
     void runsOn(@Nullable String member) {
@@ -199,7 +242,8 @@ final class JobLedger {
         JobState state = known;
         String member = runner;
         // A fixed delay begins only when the run ends, however long that takes.
-        boolean isUnforeseen = state.latest() < 0 || schedule.hasGaps() || (schedule.fixedDelay() > 0 && member != null);
+        boolean isUnforeseen =
+                state.latest() < 0 || schedule.hasGaps() || (schedule.fixedDelay() > 0 && member != null);
         long due = isUnforeseen ? Schedule.NEVER : due(state);
         return new JobStatus(
                 name,

@@ -7,6 +7,7 @@ import io.camelredlock.core.recipes.JobStatus.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ public final class JobRun {
     private final JobState state;
     private final Lease lease;
     private final Duration ttl;
+    private final AtomicBoolean isWorking = new AtomicBoolean();
 
     JobRun(JobMarks marks, JobLedger ledger, JobState state, Lease lease, Duration ttl) {
         this.marks = marks;
@@ -67,7 +69,15 @@ public final class JobRun {
         return withdraw();
     }
 
+    /** Makes the run count as work on this member, or no longer. Idempotent. */
+    void setWorking(boolean value) {
+        if (isWorking.getAndSet(value) != value) {
+            ledger.addRunsHere(value ? 1 : -1);
+        }
+    }
+
     CompletionStage<Void> withdraw() {
+        setWorking(false);
         ledger.runsOn(null);
         return announceStop();
     }
@@ -81,6 +91,7 @@ public final class JobRun {
     }
 
     private CompletionStage<Void> finish(Phase phase, Event event) {
+        setWorking(false);
         long end = marks.redlock().ticker().wallMillis();
         ledger.endedAt(end);
         ledger.recording(state.in(phase));

@@ -67,7 +67,7 @@ final class JobWatch {
             return;
         }
         Duration ttl = redlock.options().ttl();
-        check(ttl).whenComplete((checked, failure) -> {
+        awaitPauses(ttl).thenCompose(read -> check(ttl)).whenComplete((checked, failure) -> {
             if (failure != null) {
                 LOG.debug("Cannot check the job {}", marks.name(), failure);
             }
@@ -75,6 +75,13 @@ final class JobWatch {
                 redlock.scheduler().schedule(this::run, ttl.toNanos());
             }
         });
+    }
+
+    /** A member that starts would take a skipped tick for a missed one. If the read fails, the check must still report. */
+    private CompletionStage<Void> awaitPauses(Duration timeout) {
+        return ledger.pause().isUnknown()
+                ? ledger.pause().read(timeout).exceptionally(loggedByTheEngine -> null)
+                : CompletableFuture.completedStage(null);
     }
 
     void stop() {
@@ -118,15 +125,19 @@ final class JobWatch {
 
     private CompletionStage<Void> act(JobState state, Optional<Holder> holder) {
         long now = redlock.ticker().wallMillis();
-        boolean isIdle = holder.isEmpty() && !waiting.isWaiting() && !stopped;
+        boolean mayRun = !stopped && !ledger.pause().holds() && !ledger.pause().isUnknown();
+        boolean isIdle = holder.isEmpty() && !waiting.isWaiting() && mayRun;
         boolean wasIdle = state.equals(idle);
         idle = isIdle ? state : null;
         if (state.latest() < 0) {
             return recordFirstStart(now);
         }
         warnIfOverdue(state, now, holder);
+        if (holder.isEmpty()) {
+            ledger.findOwed(state, Schedule.NEVER);
+        }
         long next = ledger.due(state);
-        if (isIdle && state.isOpen() && state.tick() <= now && now < next) {
+        if (isIdle && state.isOpen() && state.tick() <= now && now < ledger.nextFiring(state)) {
             return repeat(state, now, wasIdle);
         }
         if (isIdle && !catchUp.isZero() && next <= now - schedule.slack()) {

@@ -192,6 +192,11 @@ public final class Schedule {
         return since > tick ? Math.max(after(tick), next(since)) : after(tick);
     }
 
+    /** The latest time at which a healthy member fires the tick, or {@link #NEVER}. With gaps, the application may name the ticks. */
+    long lastFiringOf(long tick) {
+        return hasGaps() || !hasTick(tick) ? NEVER : latest(tick + period - 1) + slack;
+    }
+
     boolean hasTick(long tick) {
         return tickOf(next(tick - 1)) == tick;
     }

@@ -33,6 +33,8 @@ import org.slf4j.LoggerFactory;
  * but whose lock is free, until the next one is due. A member reports when it stops or loses its lease. After three runs
  * without such a report the tick counts as failed, because the job may be what kills the members.
  *
+ * <p>While its name is {@linkplain Redlock#pauses paused}, the job begins no run, and its ticks are skipped.
+ *
  * <p>{@link #start} does all of this. An adapter for a scheduler calls one of the {@code watch} methods once, and
  * {@link #runHere}, {@link #run} or {@link #begin} at each firing.
  */
@@ -72,7 +74,7 @@ public final class ScheduledJob implements AutoCloseable {
         this.name = name;
         this.schedule = schedule;
         this.marks = new JobMarks(redlock, name, schedule);
-        this.ledger = new JobLedger(name, schedule);
+        this.ledger = new JobLedger(name, schedule, new JobPause(redlock, name, schedule));
         this.waiting = new WaitingTick(marks, ledger);
     }
 
@@ -211,17 +213,22 @@ public final class ScheduledJob implements AutoCloseable {
         return ledger.status();
     }
 
+    /** Returns whether a run has begun on this member and has not ended, even if it has lost its lock. */
+    public boolean isRunningHere() {
+        return ledger.isRunningHere();
+    }
+
     /** Calls the listener for each event on this member. It must not block. */
     public void addListener(Consumer<JobStatus.Event> listener) {
         ledger.addListener(listener);
     }
 
     /**
-     * Asks the members to run the latest tick again, whether it succeeded, failed or was missed. The mark of the finished
+     * Asks the members to run the latest tick again, whether it succeeded, failed, was missed or was skipped. The mark of the finished
      * tick stays.
      *
      * @return the tick
-     * @throws IllegalStateException if the job runs now, has had no tick, or cannot be fired by this member
+     * @throws IllegalStateException if the job runs now, is paused, has had no tick, or cannot be fired by this member
      * @throws QuorumUnreachableException if too few nodes answered
      */
     public Instant runAgain() {
@@ -229,13 +236,17 @@ public final class ScheduledJob implements AutoCloseable {
         if (watching == null || !isFiring || work.isClosed()) {
             throw new IllegalStateException("This member knows no scheduler for the job, so it cannot start a run.");
         }
+        await(ledger.pause().read(Duration.ZERO));
+        if (ledger.pause().holds()) {
+            throw new IllegalStateException("The job is paused. Resume it first.");
+        }
         await(redlock.inspectAsync(name)).ifPresent(holder -> {
             throw new IllegalStateException("Member " + holder.memberId() + " runs the job now, or is about to.");
         });
         JobState state = await(marks.read(Duration.ZERO));
         long now = redlock.ticker().wallMillis();
         ledger.scheduledSince(await(new ScheduleMark(marks).update(state.latest(), -1, Duration.ZERO)));
-        boolean isMissed = state.latest() < 0 || ledger.due(state) <= now;
+        boolean isMissed = state.latest() < 0 || ledger.nextFiring(state) <= now;
         long tick = isMissed ? schedule.tickOf(schedule.latest(now)) : state.latest();
         int request = tick == state.tick() ? state.request() + 1 : 1;
         if (tick <= 0 || tick > now || request > JobState.MAX_REQUESTS) {

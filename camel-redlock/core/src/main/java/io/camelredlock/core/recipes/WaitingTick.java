@@ -36,9 +36,14 @@ final class WaitingTick {
     private final JobLedger ledger;
     private @Nullable Wait current;
 
-    /** {@code seen} is the state of the job when the tick arrived. */
+    /** {@code seen} is the state of the job when the tick arrived, which was at the time {@code fired}. */
     private record Tick(
-            long time, Phase phase, LeaseRequest request, JobState seen, CompletableFuture<Optional<JobRun>> turn) {
+            long time,
+            long fired,
+            Phase phase,
+            LeaseRequest request,
+            JobState seen,
+            CompletableFuture<Optional<JobRun>> turn) {
 
         boolean isUnlimited() {
             return request.timeout().equals(LeaseRequest.FOREVER);
@@ -58,13 +63,16 @@ final class WaitingTick {
     /** Reads the marks first, so that a late member does not wait for the run of a later tick. */
     CompletableFuture<Optional<JobRun>> offer(long time, Phase phase, LeaseRequest request) {
         CompletableFuture<Optional<JobRun>> turn = new CompletableFuture<>();
+        long fired = redlock.ticker().wallMillis();
         readMarks(Duration.ZERO).whenComplete((state, unread) -> {
-            Tick tick = new Tick(time, phase, request, unread == null ? state : JobState.NONE, turn);
+            Tick tick = new Tick(time, fired, phase, request, unread == null ? state : JobState.NONE, turn);
             if (unread == null) {
                 ledger.learn(state);
             }
             if (tick.seen().isDone(time) || isInDelay(tick.seen())) {
                 skipFinished(tick);
+            } else if (isPaused(tick, tick.seen())) {
+                skipPaused(tick, tick.seen());
             } else {
                 enqueue(tick).run();
                 turn.whenComplete((run, cancelled) -> withdraw(tick));
@@ -75,7 +83,9 @@ final class WaitingTick {
 
     private CompletionStage<JobState> readMarks(Duration timeout) {
         JobState recording = ledger.recording();
-        return marks.read(timeout).thenCombine(marks.readEnd(timeout), (state, end) -> {
+        CompletionStage<JobState> read =
+                marks.read(timeout).thenCombine(ledger.pause().read(timeout), (state, pauses) -> state);
+        return read.thenCombine(marks.readEnd(timeout), (state, end) -> {
             ledger.endedAt(end);
             return recording.tick() >= 0 && state.tick() == recording.tick() ? state.in(recording.phase()) : state;
         });
@@ -84,6 +94,27 @@ final class WaitingTick {
     /** Whether a job with a fixed delay must still wait after its last run. A repeat of a cut-off run need not. */
     private boolean isInDelay(JobState state) {
         return !state.isOpen() && redlock.ticker().wallMillis() < ledger.delayEnd();
+    }
+
+    /** Whether a pause holds, or has skipped the tick. Afterwards, a tick that was cut off or asked for may still run. */
+    private boolean isPaused(Tick tick, JobState state) {
+        JobPause pause = ledger.pause();
+        if (pause.holds()) {
+            return true;
+        }
+        boolean isRepeat = state.isOpen() && state.tick() == tick.time();
+        return !isRepeat
+                && (pause.hasSkippedTime(tick.fired())
+                        || (tick.phase() == Phase.BEGUN && pause.hasSkippedTick(tick.time())));
+    }
+
+    private void skipPaused(Tick tick, JobState state) {
+        if (state.latest() < tick.time() && ledger.pause().beganAfter(tick.fired())) {
+            ledger.skippedOwed(tick.time());
+        } else {
+            LOG.debug("Skipping {}, because an operator has paused the job", ledger.describe(tick.time()));
+        }
+        tick.end();
     }
 
     synchronized boolean isWaiting() {
@@ -159,6 +190,10 @@ final class WaitingTick {
     private void giveUp(Tick tick, String reason, @Nullable Throwable failure) {
         marks.read(Duration.ZERO).whenComplete((read, unread) -> {
             JobState state = unread == null ? read : tick.seen();
+            if (isPaused(tick, state)) {
+                skipPaused(tick, state);
+                return;
+            }
             boolean isDone = state.isDone(tick.time());
             if (!isDone && state.tick() != tick.time() && marks.schedule().fixedDelay() == 0) {
                 LOG.warn("This member gives up {}, which has not begun: {}", ledger.describe(tick.time()), reason);
@@ -181,6 +216,16 @@ final class WaitingTick {
             tick.end();
             return;
         }
+        if (isPaused(tick, before)) {
+            lease.releaseAsync();
+            ledger.learn(before);
+            skipPaused(tick, before);
+            return;
+        }
+        begin(tick, lease, before);
+    }
+
+    private void begin(Tick tick, Lease lease, JobState before) {
         Duration ttl = tick.request().ttl();
         JobState begun = before.begin(tick.time(), tick.phase());
         JobRun run = new JobRun(marks, ledger, begun, lease, ttl);
@@ -203,7 +248,9 @@ final class WaitingTick {
                         ledger.began(
                                 before, begun, since.join(), redlock.options().memberId());
                         lease.addListener((lost, loss) -> run.announceStop());
+                        run.setWorking(true);
                         if (!tick.turn().complete(Optional.of(run))) {
+                            run.setWorking(false);
                             releaseAfter(run.announceStop(), lease);
                         }
                     }

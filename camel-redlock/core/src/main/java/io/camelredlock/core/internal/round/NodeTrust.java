@@ -128,7 +128,7 @@ public final class NodeTrust {
     public static boolean reliesOnKeptGrants(Verb verb) {
         return switch (verb) {
             case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, VERIFY -> true;
-            case RELEASE, UNDO, INSPECT, FORCE, STAND, MARK, LIST, ROLL -> false;
+            case RELEASE, UNDO, INSPECT, FORCE, STAND, MARK, LIST, ROLL, PAUSES -> false;
         };
     }
 
@@ -136,7 +136,7 @@ public final class NodeTrust {
     static boolean mints(Verb verb) {
         return switch (verb) {
             case ACQUIRE, MINT, ADOPT -> true;
-            case EXTEND, HEAL, VERIFY, RELEASE, UNDO, INSPECT, FORCE, STAND, MARK, LIST, ROLL -> false;
+            case EXTEND, HEAL, VERIFY, RELEASE, UNDO, INSPECT, FORCE, STAND, MARK, LIST, ROLL, PAUSES -> false;
         };
     }
 

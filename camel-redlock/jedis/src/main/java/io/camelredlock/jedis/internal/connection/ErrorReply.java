@@ -130,6 +130,7 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
                     case MARK -> "keep marks";
                     case LIST -> "list the locks";
                     case ROLL -> "keep the roll call";
+                    case PAUSES -> "keep the pauses";
                     case ACQUIRE, EXTEND, HEAL, MINT, ADOPT, RELEASE, UNDO, INSPECT, VERIFY, FORCE -> "";
                 };
         return concerns == Concern.NODE && !task.isEmpty()

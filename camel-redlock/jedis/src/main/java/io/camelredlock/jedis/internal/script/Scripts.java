@@ -79,6 +79,7 @@ public final class Scripts {
             case MARK -> new MarkScript();
             case LIST -> new ListLocksScript();
             case ROLL -> new RollScript();
+            case PAUSES -> new PausesScript();
         };
     }
 
@@ -86,9 +87,13 @@ public final class Scripts {
         return Objects.requireNonNull(OF_VERBS.get(verb));
     }
 
-    /** The scripts of all verbs. */
+    /** All scripts that a new connection loads. Few engines follow the pauses, so that script is sent when a node misses it. */
     public static List<Script> all() {
-        return Stream.of(Verb.values()).map(Scripts::of).distinct().toList();
+        return Stream.of(Verb.values())
+                .filter(verb -> verb != Verb.PAUSES)
+                .map(Scripts::of)
+                .distinct()
+                .toList();
     }
 
     static Script load(String file) {

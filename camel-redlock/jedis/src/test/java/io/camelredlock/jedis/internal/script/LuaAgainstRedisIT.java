@@ -110,7 +110,7 @@ class LuaAgainstRedisIT {
                         .isEqualTo(real.stream().map(String::valueOf).sorted().toList());
             }
             assertThat(Stream.of(Verb.values()).filter(verb -> !hashes.containsKey(Scripts.of(verb))))
-                    .containsOnly(Verb.MARK, Verb.LIST);
+                    .containsOnly(Verb.MARK, Verb.LIST, Verb.PAUSES);
             assertThat(hashes).containsKey(Scripts.MARKER);
             assertThat(samples.size()).isGreaterThan(1_000);
         }

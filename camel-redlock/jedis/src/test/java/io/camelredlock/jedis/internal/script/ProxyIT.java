@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Marks;
+import io.camelredlock.core.Pauses;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptionsBuilder;
@@ -54,6 +55,18 @@ class ProxyIT {
             proxies.forEach(Twemproxy::close);
             behind.forEach(RedisNodes::close);
         }
+    }
+
+    @Test
+    void aPauseReachesAnotherMemberBehindProxies() {
+        Pauses one = engine().pauses();
+        Pauses other = engine().pauses();
+        one.start(() -> {});
+        other.start(() -> {});
+
+        one.pause("orders", "maintenance", "ann", null);
+
+        assertThat(other.resume("orders")).isTrue();
     }
 
     @Test

@@ -10,6 +10,7 @@ import static io.camelredlock.jedis.internal.topology.Members.options;
 import static io.camelredlock.jedis.internal.topology.Members.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
@@ -116,6 +117,10 @@ class WitnessAccessIT {
 
             nodes.forEach(node -> node.command("ACL", "SETUSER", "worker", "~{*}redlock*"));
             acquire(members.engine(0), "b}").release();
+            Pauses pauses = awaitVotes(members.engine(0)).pauses();
+            pauses.start(() -> {});
+            pauses.pause("orders", "maintenance", "ann", null);
+            assertThat(pauses.resume("orders")).isTrue();
             assertThat((List<?>) nodes.get(0).command("ACL", "LOG")).isEmpty();
         }
     }

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.core.recipes;
+
+import io.camelredlock.core.Pause;
+import io.camelredlock.core.Pauses;
+import io.camelredlock.core.Redlock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * What an operator's pause means for one job. The pause skips every firing up to its end, also one from before its start
+ * that no member has run. Such firings are neither due nor dropped. Thread-safe.
+ */
+final class JobPause {
+
+    private final Optional<Pauses> pauses;
+    private final Redlock redlock;
+    private final String name;
+    private final Schedule schedule;
+
+    JobPause(Redlock redlock, String name, Schedule schedule) {
+        this.pauses = Optional.ofNullable(redlock.pauses()); // An application's mock of the engine has none.
+        this.redlock = redlock;
+        this.name = name;
+        this.schedule = schedule;
+    }
+
+    CompletionStage<Void> read(Duration timeout) {
+        return pauses.map(all -> all.refresh(timeout)).orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    boolean isUnknown() {
+        return pauses.filter(Pauses::isStale).isPresent();
+    }
+
+    boolean holds() {
+        return pauses.flatMap(all -> all.of(name)).isPresent();
+    }
+
+    /** Whether the present or last pause began after this time. */
+    boolean beganAfter(long time) {
+        return latest().filter(pause -> pause.since().toEpochMilli() > time).isPresent() && time < skippedUntil();
+    }
+
+    /** The time up to which firings are skipped, or -1. During a pause that is now, because a resumption may come at any time. */
+    long skippedUntil() {
+        return latest().map(pause -> Math.min(end(pause), redlock.ticker().wallMillis()))
+                .orElse(-1L);
+    }
+
+    /** Whether a pause that is over has skipped every firing of this tick. */
+    boolean hasSkippedTick(long tick) {
+        return latest().isPresent() && hasSkippedTime(schedule.lastFiringOf(tick));
+    }
+
+    /** Whether a pause that is over has skipped a firing at this time. */
+    boolean hasSkippedTime(long fired) {
+        return latest().map(JobPause::end)
+                .filter(end -> fired < end && end <= redlock.ticker().wallMillis())
+                .isPresent();
+    }
+
+    private static long end(Pause pause) {
+        return pause.until().map(Instant::toEpochMilli).orElse(Schedule.NEVER);
+    }
+
+    private Optional<Pause> latest() {
+        return pauses.flatMap(all -> all.latest(name));
+    }
+}
