@@ -13,7 +13,10 @@ enum AcceptedException {
     PARALLEL_ON_COMPLETION("`onCompletion` with `parallelProcessing`"),
     OPEN_GROUPS("an aggregator in memory, without `forceCompletionOnStop` or `completeAllOnStop`"),
     GROUPS_AT_SUSPENSION("an aggregator in memory under `ClusteredRoutePolicy`, when the context is suspended"),
-    NOT_SUSPENDABLE("a consumer that Camel cannot suspend");
+    LATE_ACKNOWLEDGEMENT("a poller acknowledges after its exchange has left the route"),
+    BESIDE_REDLOCK_ROUTE("such a poller beside a route from `redlock:`"),
+    NOT_SUSPENDABLE_MASTER("a consumer that Camel cannot suspend, under `master:`"),
+    NOT_SUSPENDABLE_POLICY("such a consumer under `ClusteredRoutePolicy`");
 
     /** The first cell of the row. */
     final String row;
@@ -23,11 +26,18 @@ enum AcceptedException {
     }
 
     /** Returns the faults that the manual admits for a case that has been played. */
-    static List<Fault> faultsOf(HandOverCase cell, Partner partner) {
+    static List<Fault> faultsOf(HandOverCase cell, Partner partner, boolean closedAheadOfCamel) {
         boolean keptSecond = partner.pauseBetween(HandOver.OLD, HandOver.NEXT).toSeconds() >= 1;
         return Stream.of(Fault.values())
-                .filter(fault -> Stream.of(values()).anyMatch(exception -> exception.admits(fault, cell, keptSecond)))
+                .filter(fault -> Stream.of(values())
+                        .filter(exception -> !(closedAheadOfCamel && exception.isAvoidedByDrainOfStop()))
+                        .anyMatch(exception -> exception.admits(fault, cell, keptSecond)))
                 .toList();
+    }
+
+    /** That drain waits for the poll and for all queued work before it disconnects a consumer. */
+    private boolean isAvoidedByDrainOfStop() {
+        return this == LONG_QUEUED_WORK || this == LATE_ACKNOWLEDGEMENT;
     }
 
     private boolean admits(Fault fault, HandOverCase cell, boolean keptSecond) {
@@ -36,7 +46,8 @@ enum AcceptedException {
         return switch (this) {
             case LONG_QUEUED_WORK -> cell.isMaster() && outlivesLease && keptSecond;
             case QUEUE_UNDER_POLICY -> !cell.isMaster() && outlivesLease;
-            case QUEUE_STOPS_FIRST -> false; // HandOverCase leaves these cases out
+            case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE, NOT_SUSPENDABLE_MASTER ->
+                false; // HandOverCase leaves these cases out
             case PARALLEL_ON_COMPLETION ->
                 flow == Flow.PARALLEL_ON_COMPLETION
                         && (fault == Fault.LOST || (fault == Fault.TWO_AT_ONCE && (keptSecond || !cell.isMaster())));
@@ -46,12 +57,14 @@ enum AcceptedException {
                         && flow == Flow.AGGREGATE
                         && cell.event() == Event.SUSPEND_CONTEXT
                         && fault == Fault.LOST;
-            case NOT_SUSPENDABLE ->
-                cell.input() == Input.NOT_SUSPENDABLE
+            case LATE_ACKNOWLEDGEMENT -> cell.input() == Input.ACKNOWLEDGING_POLL && fault != Fault.LOST;
+            case NOT_SUSPENDABLE_POLICY ->
+                !cell.isMaster()
+                        && (cell.input() == Input.NOT_SUSPENDABLE || cell.input() == Input.NEVER_REDELIVERING)
                         && switch (fault) {
                             case DONE_TWICE -> true;
-                            case LOST -> flow.worksAfterAcknowledgement();
-                            case TWO_AT_ONCE -> flow == Flow.WIRE_TAP && !cell.isMaster();
+                            case LOST -> flow.worksAfterAcknowledgement() || cell.input() == Input.NEVER_REDELIVERING;
+                            case TWO_AT_ONCE -> flow == Flow.WIRE_TAP;
                         };
         };
     }

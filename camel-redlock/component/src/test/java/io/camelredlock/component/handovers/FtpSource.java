@@ -3,13 +3,16 @@ package io.camelredlock.component.handovers;
 
 import io.camelredlock.component.handovers.Partner.Act;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Function;
 import org.apache.camel.CamelContext;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.ftpserver.ftplet.FtpException;
 
-/** Tells the partner what an FTP server sees. Deleting a file brings the next one. */
+/** Tells the partner what a distant FTP server sees. Moving a file takes several commands, and brings the next one. */
 final class FtpSource implements Source {
+
+    private static final Duration ROUND_TRIP = Duration.ofMillis(20);
 
     private final Partner partner;
     private final Path folder;
@@ -23,16 +26,17 @@ final class FtpSource implements Source {
     }
 
     private void record(String member, String command, String argument) {
+        Partner.pass(ROUND_TRIP);
         switch (command) {
             case "USER" -> partner.perform(member, Act.OPEN);
             case "RETR" -> partner.perform(member, Act.READ, Integer.parseInt(argument));
-            case "DELE" -> delete(member, Integer.parseInt(argument));
+            case "RNTO" -> move(member, Integer.parseInt(argument.replaceAll(".*/", "")));
             case "QUIT" -> partner.perform(member, Act.CLOSE);
             default -> {}
         }
     }
 
-    private void delete(String member, int item) {
+    private void move(String member, int item) {
         if (partner.acknowledge(member, item) && partner.has(item + 1)) {
             FolderSource.put(folder, item + 1);
         }
@@ -40,7 +44,8 @@ final class FtpSource implements Source {
 
     @Override
     public RouteDefinition route(CamelContext member, Function<String, RouteDefinition> from) throws FtpException {
-        return from.apply(server.admit(member.getName()) + "&initialDelay=0&delay=100")
+        // A poll would disturb a move on another thread, because both use one connection.
+        return from.apply(server.admit(member.getName()) + "&move=done&initialDelay=0&delay=3000")
                 .convertBodyTo(String.class);
     }
 

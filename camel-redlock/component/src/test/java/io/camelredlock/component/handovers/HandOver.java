@@ -13,14 +13,17 @@ import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.support.service.ServiceHelper;
 
 /** Plays one case on two members with default options. It uses only public API, so that it also runs on the jars of a release. */
 final class HandOver {
@@ -35,6 +38,7 @@ final class HandOver {
     private final Partner partner;
     private final Source source;
     private final String namespace;
+    private CompletableFuture<Boolean> closedAheadOfCamel = CompletableFuture.completedFuture(false);
 
     HandOver(HandOverCase cell, Partner partner, Source source) {
         this.cell = cell;
@@ -68,7 +72,7 @@ final class HandOver {
 
     private void giveUp(TestMember leader) throws Exception {
         switch (cell.event()) {
-            case STOP_CONTEXT -> leader.context.stop();
+            case STOP_CONTEXT -> stop(leader.context);
             case SUSPEND_CONTEXT -> leader.context.suspend();
             case STOP_VIEW -> leader.service.stopView(namespace);
             case STOP_ROUTE -> stopRoutes(leader.context);
@@ -76,6 +80,17 @@ final class HandOver {
             case DISABLE -> new RedlockAdmin(leader.context, null, "the test").disable(namespace);
             case BALANCE -> {}
         }
+    }
+
+    private void stop(CamelContext leader) {
+        Consumer ofRoute = leader.getRoute(namespace + "-1").getConsumer();
+        closedAheadOfCamel = partner.next(Act.CLOSE).thenApply(closes -> ServiceHelper.isStarted(ofRoute));
+        leader.stop();
+    }
+
+    /** Whether the drain of a stopping context disconnected the consumer behind {@code master:}, before Camel came to its route. */
+    boolean hasClosedAheadOfCamel() {
+        return closedAheadOfCamel.getNow(false);
     }
 
     private void stopRoutes(CamelContext leader) throws Exception {

@@ -34,13 +34,19 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
         }
         return switch (input) {
             case FOLDER -> flow == Flow.PARALLEL_SPLIT || flow == Flow.SEDA;
-            case FTP, DURABLE_JMS -> flow == Flow.LOCK_STEP;
+            case FTP -> flow == Flow.LOCK_STEP || (flow == Flow.SEDA && event == Event.STOP_CONTEXT);
+            case DURABLE_JMS -> flow == Flow.LOCK_STEP;
             default -> !flow.isControl() && (isMaster || flow != Flow.SEDA_BEHIND_DIRECT);
         };
     }
 
     /** What the old leader has just begun when the event comes. The next seed takes the other moment. */
     Act moment() {
+        if (input == Input.NEVER_REDELIVERING
+                || (input == Input.FTP && flow == Flow.SEDA)
+                || (input == Input.ACKNOWLEDGING_POLL && flow == Flow.SAME_THREAD)) {
+            return Act.READ; // at the other moment, the drain has no part in the outcome
+        }
         return (diagonal() + Samples.SEED) % 2 == 0 ? Act.READ : Act.ACKNOWLEDGE;
     }
 

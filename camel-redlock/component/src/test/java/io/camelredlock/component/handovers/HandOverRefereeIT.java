@@ -44,6 +44,12 @@ final class HandOverRefereeIT {
             control(Input.POLLING, Flow.LONG_SEDA), Set.of(Fault.TWO_AT_ONCE, Fault.DONE_TWICE),
             control(Input.LISTENING, Flow.FORGETFUL_AGGREGATE), Set.of(Fault.LOST));
 
+    /** Every sample has these cases, in which the last item depends on the order of the stop. */
+    private static final List<HandOverCase> LAST_ITEMS = List.of(
+            new HandOverCase(true, Input.FTP, Flow.SEDA, Event.STOP_CONTEXT),
+            new HandOverCase(true, Input.ACKNOWLEDGING_POLL, Flow.SAME_THREAD, Event.STOP_CONTEXT),
+            new HandOverCase(true, Input.NEVER_REDELIVERING, Flow.SAME_THREAD, Event.RESIGN));
+
     @RegisterExtension
     static final JmsBroker BROKER = new JmsBroker();
 
@@ -89,7 +95,8 @@ final class HandOverRefereeIT {
                 .filter(Input::isReal)
                 .forEach(real -> cases.addAll(sample(real::equals, SAMPLE_OF_EACH_REAL_PARTNER)));
         cases.addAll(CONTROLS.keySet());
-        return cases;
+        cases.addAll(LAST_ITEMS);
+        return cases.stream().distinct().toList();
     }
 
     private static List<HandOverCase> sample(Predicate<Input> inputs, int count) {
@@ -104,12 +111,14 @@ final class HandOverRefereeIT {
     private void judge(HandOverCase cell) throws Exception {
         Partner partner = new Partner();
         Path folder = Files.createDirectory(folders.resolve(cell.toString()));
+        HandOver handOver;
         try (Source source = cell.input().open(partner, folder, BROKER)) {
-            new HandOver(cell, partner, source).play((cell.hasThreeNodes() ? THREE : ONE).nodes());
+            handOver = new HandOver(cell, partner, source);
+            handOver.play((cell.hasThreeNodes() ? THREE : ONE).nodes());
         }
         assertThat(partner.faults(HandOver.OLD, HandOver.NEXT))
                 .as("%s, in which the partner saw:%n%s%n", cell, partner)
                 .containsAll(CONTROLS.getOrDefault(cell, Set.of()))
-                .isSubsetOf(AcceptedException.faultsOf(cell, partner));
+                .isSubsetOf(AcceptedException.faultsOf(cell, partner, handOver.hasClosedAheadOfCamel()));
     }
 }

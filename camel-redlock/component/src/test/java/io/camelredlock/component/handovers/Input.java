@@ -3,17 +3,22 @@ package io.camelredlock.component.handovers;
 
 import io.camelredlock.component.fixture.JmsBroker;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** The kinds of consumer. */
 enum Input {
     /** Works as {@code file:} does: it does not wait for an exchange, and a completion acknowledges the item. */
     POLLING,
+    /** Waits for each exchange within its poll, and then acknowledges the item over its connection. */
+    ACKNOWLEDGING_POLL,
     /** Camel's timer. The first step reads an item, and a completion acknowledges it. */
     TIMER,
     /** Waits for each exchange on its own thread, and saves its position only when it closes. */
     LISTENING,
     /** Delivers until it is stopped, and then waits for no exchange. */
     NOT_SUSPENDABLE,
+    /** Cannot be suspended, and gets no item twice. Its stop first stops the steps, and then waits for the exchange. */
+    NEVER_REDELIVERING,
     FOLDER,
     FTP,
     DURABLE_JMS;
@@ -28,6 +33,14 @@ enum Input {
             case LISTENING -> PartnerEndpoint.source(partner, (endpoint, route) -> endpoint.new Listening(route));
             case NOT_SUSPENDABLE ->
                 PartnerEndpoint.source(partner, (endpoint, route) -> endpoint.new NotSuspendable(route));
+            case ACKNOWLEDGING_POLL ->
+                PartnerEndpoint.source(partner, (endpoint, route) -> endpoint.new AcknowledgingPoll(route));
+            case NEVER_REDELIVERING ->
+                (member, from) -> PartnerEndpoint.source(
+                                partner, (endpoint, route) -> endpoint.new NeverRedelivering(route))
+                        .route(member, from)
+                        // Stopped steps fail an exchange only at its next step.
+                        .process(first -> Partner.pass(Duration.ofMillis(300)));
             case TIMER ->
                 (member, from) -> {
                     ItemReader reader = new ItemReader(partner, member.getName());

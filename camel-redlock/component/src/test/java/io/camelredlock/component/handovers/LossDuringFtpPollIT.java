@@ -74,7 +74,8 @@ final class LossDuringFtpPollIT {
         try (NodeLinks links = REDIS.nodes().links();
                 OneLoginFtpServer ftp = new OneLoginFtpServer(folder, (user, command, file) -> stall.pass(command));
                 SeparateGroup group = new SeparateGroup(REDIS.nodes(), name)) {
-            RouteBuilder route = poller(name, ftp.admit(name) + "&scheduler=" + loss.scheduler, stall, delivered);
+            RouteBuilder route =
+                    poller(name, ftp.admit(name) + "&delete=true&scheduler=" + loss.scheduler, stall, delivered);
             TestMember member = group.start(
                             List.of(name),
                             only -> TestMember.of(links.addresses(), only)

@@ -57,7 +57,7 @@ final class OneLoginFtpServer implements AutoCloseable {
         server.start();
     }
 
-    /** Gives the member an account, and returns the URI of a consumer that deletes finished files. */
+    /** Gives the member an account, and returns the URI of a consumer. */
     String admit(String member) throws FtpException {
         BaseUser account = new BaseUser();
         account.setName(member);
@@ -65,7 +65,7 @@ final class OneLoginFtpServer implements AutoCloseable {
         account.setHomeDirectory(folder.toString());
         account.setAuthorities(List.of(new WritePermission()));
         settings.getUserManager().save(account);
-        return "ftp://" + member + "@127.0.0.1:" + port + "/?password=" + PASSWORD + "&passiveMode=true&delete=true";
+        return "ftp://" + member + "@127.0.0.1:" + port + "/?password=" + PASSWORD + "&passiveMode=true";
     }
 
     @Override

@@ -65,16 +65,21 @@ final class Partner {
         perform(member, act, NO_ITEM);
     }
 
-    /** Takes the time of the act. Like a call on a socket, it goes on after an interrupt. */
+    /** Takes the time of the act. */
     void perform(String member, Act act, int item) {
         record(member, act, item, false);
         Optional.ofNullable(awaited.remove(act)).ifPresent(begun -> begun.complete(null));
-        if (!act.length.isZero()) {
-            new CompletableFuture<Act>()
-                    .completeOnTimeout(act, act.length.toMillis(), TimeUnit.MILLISECONDS)
+        pass(act.length);
+        record(member, act, item, true);
+    }
+
+    /** Lets time pass. Like a call on a socket, it goes on after an interrupt. */
+    static void pass(Duration time) {
+        if (!time.isZero()) {
+            new CompletableFuture<Duration>()
+                    .completeOnTimeout(time, time.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         }
-        record(member, act, item, true);
     }
 
     private synchronized void record(String member, Act act, int item, boolean isEnd) {
@@ -108,8 +113,12 @@ final class Partner {
 
     /** Returns as soon as a member begins that act. */
     void awaitNext(Act act) throws Exception {
-        awaited.computeIfAbsent(act, first -> new CompletableFuture<>())
-                .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        next(act).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Completes on the thread that next begins that act. */
+    CompletableFuture<Void> next(Act act) {
+        return awaited.computeIfAbsent(act, first -> new CompletableFuture<>());
     }
 
     boolean hasSeen(String member, Act act) {

@@ -20,6 +20,7 @@ import org.apache.camel.support.DefaultComponent;
 import org.apache.camel.support.DefaultConsumer;
 import org.apache.camel.support.DefaultEndpoint;
 import org.apache.camel.support.ScheduledPollConsumer;
+import org.apache.camel.support.service.ServiceHelper;
 
 /** The consumers that {@link Input} describes. Each is connected to the partner from its start to its stop. */
 final class PartnerEndpoint extends DefaultEndpoint {
@@ -72,7 +73,15 @@ final class PartnerEndpoint extends DefaultEndpoint {
         return hasItem;
     }
 
-    final class Polling extends ScheduledPollConsumer {
+    /** Reads an item, waits for its exchange, and returns whether that has succeeded. */
+    private boolean deliver(DefaultConsumer consumer, int item) {
+        partner.perform(member, Act.READ, item);
+        Exchange exchange = consumer.createExchange(false);
+        exchange.getMessage().setBody(String.valueOf(item));
+        return !consumer.getAsyncProcessor().processAsync(exchange).join().isFailed();
+    }
+
+    class Polling extends ScheduledPollConsumer {
 
         Polling(Processor route) {
             super(PartnerEndpoint.this, route);
@@ -98,6 +107,25 @@ final class PartnerEndpoint extends DefaultEndpoint {
         }
     }
 
+    final class AcknowledgingPoll extends Polling {
+        AcknowledgingPoll(Processor route) {
+            super(route);
+        }
+
+        @Override
+        protected int poll() {
+            int item = partner.position();
+            if (!partner.has(item) || !deliver(this, item)) {
+                return 0;
+            }
+            partner.perform(member, Act.ACKNOWLEDGE, item);
+            if (!isStoppingOrStopped()) {
+                partner.advanceTo(item + 1);
+            }
+            return 1;
+        }
+    }
+
     final class Listening extends DefaultConsumer implements Suspendable {
 
         private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
@@ -118,14 +146,9 @@ final class PartnerEndpoint extends DefaultEndpoint {
 
         private void receive() {
             int item = position.get();
-            if (isStarted() && partner.has(item)) {
-                partner.perform(member, Act.READ, item);
-                Exchange exchange = createExchange(false);
-                exchange.getMessage().setBody(String.valueOf(item));
-                if (!getAsyncProcessor().processAsync(exchange).join().isFailed()) {
-                    partner.perform(member, Act.ACKNOWLEDGE, item);
-                    position.incrementAndGet();
-                }
+            if (isStarted() && partner.has(item) && deliver(this, item)) {
+                partner.perform(member, Act.ACKNOWLEDGE, item);
+                position.incrementAndGet();
             }
         }
 
@@ -140,12 +163,34 @@ final class PartnerEndpoint extends DefaultEndpoint {
         }
     }
 
-    final class NotSuspendable extends DefaultConsumer {
+    final class NeverRedelivering extends NotSuspendable {
+        NeverRedelivering(Processor route) {
+            super(route);
+        }
+
+        @Override
+        void receive() {
+            int item = partner.position();
+            if (isStarted() && partner.has(item) && partner.advanceTo(item + 1) && deliver(this, item)) {
+                partner.perform(member, Act.ACKNOWLEDGE, item);
+            }
+        }
+
+        @Override
+        protected void doStop() throws Exception {
+            ServiceHelper.stopService(getProcessor());
+            thread.shutdown();
+            thread.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            super.doStop();
+        }
+    }
+
+    class NotSuspendable extends DefaultConsumer {
 
         /** A move for balance needs a moment without an exchange. */
         private static final int PAUSE_MILLIS = 500;
 
-        private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
         NotSuspendable(Processor route) {
             super(PartnerEndpoint.this, route);
@@ -156,7 +201,11 @@ final class PartnerEndpoint extends DefaultEndpoint {
         protected void doStart() throws Exception {
             super.doStart();
             partner.perform(member, Act.OPEN);
-            thread.scheduleWithFixedDelay(() -> deliverWithoutWaiting(this), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            thread.scheduleWithFixedDelay(this::receive, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+
+        void receive() {
+            deliverWithoutWaiting(this);
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.TestRoutes;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.ProducerTemplate;
@@ -102,6 +103,19 @@ final class CompletionsIT extends LeavingLeader {
         });
 
         awaitEntry("returns");
+        awaitEndOfLease();
+    }
+
+    /** Camel would abort this stop if it waited 3 s, as it does for other completions. */
+    @Test
+    void theStopOfARouteDoesNotWaitForTheCompletionThatAskedForIt() throws Exception {
+        CompletableFuture<Boolean> hasStopped = new CompletableFuture<>();
+        completeWith(
+                "master",
+                exchange -> hasStopped.complete(
+                        a.context.getRouteController().stopRoute("work", 2_900, TimeUnit.MILLISECONDS, true)));
+
+        assertThat(hasStopped).succeedsWithin(PATIENCE).isEqualTo(true);
         awaitEndOfLease();
     }
 

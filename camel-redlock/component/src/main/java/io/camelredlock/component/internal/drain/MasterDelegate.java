@@ -37,6 +37,7 @@ public final class MasterDelegate {
     private final ReentrantLock starting = new ReentrantLock();
     private volatile boolean wasAwaited;
     private volatile @Nullable Consumer remembered;
+    private volatile boolean defersSteps;
 
     MasterDelegate(Route route, RouteInputGate input) {
         this.route = route;
@@ -124,7 +125,7 @@ public final class MasterDelegate {
 
     /** Whether no delegate has a connection, or is about to open one. */
     boolean isStopped() {
-        if (starting.isLocked()) {
+        if (starting.isLocked() || defersSteps) {
             return false;
         }
         Object present = of(master);
@@ -139,15 +140,49 @@ public final class MasterDelegate {
     }
 
     /**
+     * Runs a call in which camel-master may stop the delegate. If a drain could not suspend that, and the lease lasts, the steps
+     * of the route stop only after its running exchanges.
+     */
+    public void stopBeforeSteps(Runnable call) {
+        RunningCompletions work = RunningCompletions.of(route);
+        if (work == null
+                || work.term() == 0
+                || !input.isFinishing()
+                || input.canFinish()
+                || !(of(master) instanceof Consumer present)) {
+            call.run();
+            return;
+        }
+        Processor steps = route.getProcessor();
+        DeferredStepStop deferred = new DeferredStepStop(route, input, work);
+        if (!replaceSteps(present, steps, deferred)) {
+            call.run();
+            return;
+        }
+        defersSteps = true;
+        try (deferred) {
+            replaceSteps(master, steps, deferred);
+            call.run();
+        } finally {
+            replaceSteps(master, deferred, steps);
+            replaceSteps(present, deferred, steps);
+            defersSteps = false;
+        }
+    }
+
+    /**
      * A consumer stops the steps of its route, and with them each repository, bean and error handler that they share with
      * other routes. No API lists those. So the consumer gets a processor that is no service, and Camel stops the steps with the route.
      */
     @SuppressWarnings("UnnecessaryMethodReference") // it hides that the steps are a service
     private boolean detachSteps(Consumer delegate) {
         Processor steps = route.getProcessor();
-        return delegate instanceof DefaultConsumer
-                && steps.equals(delegate.getProcessor())
-                && PrivateFields.write(
-                        DefaultConsumer.class, delegate, "processor", Processor.class, (Processor) steps::process);
+        return replaceSteps(delegate, steps, steps::process);
+    }
+
+    private static boolean replaceSteps(Consumer consumer, Processor expected, Processor replacement) {
+        return consumer instanceof DefaultConsumer
+                && expected.equals(consumer.getProcessor())
+                && PrivateFields.write(DefaultConsumer.class, consumer, "processor", Processor.class, replacement);
     }
 }

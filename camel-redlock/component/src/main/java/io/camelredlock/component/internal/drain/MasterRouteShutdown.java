@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.drain;
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteStopState;
 import io.camelredlock.component.internal.engine.CoalescingTask;
+import io.camelredlock.component.internal.outline.UnawaitedWork;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +15,7 @@ import org.apache.camel.ShutdownRoute;
 import org.apache.camel.ShutdownRunningTask;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.spi.ShutdownAware;
+import org.apache.camel.support.ScheduledPollConsumer;
 import org.apache.camel.support.service.ServiceHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,8 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     private final RouteInputGate input;
     private final MasterDelegate delegate;
     private final AtomicBoolean mayStopDelegate = new AtomicBoolean();
+    private final CoalescingTask earlyStop =
+            new CoalescingTask("stop the consumer of a master: route", this::stopUnlessNeeded);
 
     /** Whether a {@code MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
     private volatile boolean retrying;
@@ -111,8 +115,17 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
      * Camel would stop the delegate only when the routes of all namespaces have drained.
      */
     void stopDelegate(Executor threads) {
-        if (mayStopDelegate.getAndSet(false)) {
-            new CoalescingTask("stop the consumer of a master: route", delegate::stopIfSuspended).signal(threads);
+        if (mayStopDelegate.get()) {
+            earlyStop.signal(threads);
+        }
+    }
+
+    /** A poll may still acknowledge its item. So may a completion behind a queue, which only the whole context counts. */
+    private void stopUnlessNeeded() {
+        boolean isNeeded = (delegateOf(route) instanceof ScheduledPollConsumer poller && poller.isPolling())
+                || (route.getCamelContext().getInflightRepository().size() > 0 && UnawaitedWork.isShownBy(route));
+        if (!isNeeded && mayStopDelegate.getAndSet(false)) {
+            delegate.stopIfSuspended();
         }
     }
 
@@ -130,7 +143,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         input.setStopping(true);
         delegate.awaitStart();
         if (!input.canFinish()) {
-            master.stop();
+            delegate.stopBeforeSteps(master::stop);
         }
     }
 

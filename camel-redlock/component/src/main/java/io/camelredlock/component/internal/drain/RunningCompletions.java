@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * completions, so an exchange counts for at most Camel's shutdown timeout, and only in the term in which it began.
  *
  * <p>A drain waits for {@link #count}. Camel's stop of the route waits too, because a completion may need the consumer's
- * connection. But a completion may itself have asked for that stop, and Camel does not say which thread stops a single route. So
- * that stop waits only a short time for the completions that were running when it began.
+ * connection. It does not wait for a completion whose own thread stops routes. A completion may also wait for another thread that
+ * does so, which nothing shows. So that stop waits only a short time for the completions that were running when it began.
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
@@ -63,6 +63,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
     private final Set<LastCompletion> running = new LinkedHashSet<>();
 
     private volatile @Nullable Thread stopsContext;
+    private volatile long contextStopNanos;
 
     private RunningCompletions(Route route, List<String> namespaces, LongSupplier clock) {
         this.route = route;
@@ -88,7 +89,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         }
     }
 
-    private static @Nullable RunningCompletions of(Route route) {
+    static @Nullable RunningCompletions of(Route route) {
         return route.getProcessor() instanceof InternalProcessor steps
                 ? steps.getAdvice(RunningCompletions.class)
                 : null;
@@ -98,6 +99,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
     public static void contextStops(Route route) {
         RunningCompletions known = of(route);
         if (known != null && known.stopsContext == null) {
+            known.contextStopNanos = known.nanos();
             known.stopsContext = Thread.currentThread();
         }
     }
@@ -125,8 +127,17 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         return count;
     }
 
+    long nanos() {
+        return clock.getAsLong();
+    }
+
+    /** Returns for how long the context has been stopping, or 0. */
+    long nanosInStopOfContext() {
+        return stopsContext == null ? 0 : nanos() - contextStopNanos;
+    }
+
     /** Returns a number that changes with each term, and is 0 on a follower. */
-    private long term() {
+    long term() {
         long sum = 0;
         for (Terms service : services) {
             for (String namespace : namespaces) {
@@ -159,7 +170,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         }
     }
 
-    private long timeoutNanos() {
+    long timeoutNanos() {
         return TimeUnit.NANOSECONDS.convert(CamelEngine.shutdownTimeout(route.getCamelContext()));
     }
 
@@ -235,7 +246,9 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
 
         boolean mayWaitForStopOfRoute() {
             Long end = stopGoesOnNanos;
-            return (end != null && clock.getAsLong() - end >= 0) || CallAwaitedAtStop.waitsForLockOfContext(thread);
+            return (end != null && clock.getAsLong() - end >= 0)
+                    || CallAwaitedAtStop.stopsRoutes(thread)
+                    || CallAwaitedAtStop.waitsForLockOfContext(thread);
         }
 
         @Override

@@ -57,6 +57,11 @@ public record CallAwaitedAtStop(
         return waitsForLockOf(running, "org\\.apache\\.camel\\S+CamelContext");
     }
 
+    /** Whether the thread has asked Camel to stop or suspend routes, and waits for their work. */
+    public static boolean stopsRoutes(Thread thread) {
+        return classesOnStack(thread).anyMatch("org.apache.camel.impl.engine.DefaultShutdownStrategy"::equals);
+    }
+
     private static boolean waitsForLockOf(Thread thread, String classPattern) {
         List<String> top = classesOnStack(thread)
                 .dropWhile(type -> !type.equals(LOCK) && isOfJdk(type))

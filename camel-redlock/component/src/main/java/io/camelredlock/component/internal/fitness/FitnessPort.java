@@ -36,6 +36,9 @@ public interface FitnessPort {
 
     boolean isApplicationListenerBusy();
 
+    /** Whether the namespace has a single route, which Camel still stops after the end of a term. */
+    boolean isOnlyRouteStopping();
+
     Duration shutdownTimeout();
 
     /** Runs the action while the state of the election cannot change. The action must not block. */

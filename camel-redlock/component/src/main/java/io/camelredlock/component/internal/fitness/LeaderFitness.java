@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
  *   <li>An operator <i>abandons</i> the namespace, which leaves the lease to expire at once.
  * </ul>
  *
- * <p>Afterwards the rule makes the member a last resort. The timer thread only triggers the looks at the routes. They ask
+ * <p>Afterwards the rule makes the member a last resort. While the stop of its only route hangs, it does not compete at all.
+ * The timer thread only triggers the looks at the routes. They ask
  * the application's consumers, so they run on other threads, and a slow health check delays no drain and hides no stuck route. The
  * election calls the methods that concern a drain under its lock. Thread-safe.
  */
@@ -55,6 +56,9 @@ public final class LeaderFitness {
     /** After its timeout, a drain stops the routes. That interrupts some work, and then the lease need not expire. */
     private static final Duration FORCED_STOP = Duration.ofSeconds(1);
 
+    /** The stop of a route counts as hung after this time. */
+    private static final Duration HUNG_STOP = Duration.ofSeconds(2);
+
     private final FitnessPort election;
     private final CamelEngine engine;
     private final ResignationRule rule;
@@ -67,6 +71,9 @@ public final class LeaderFitness {
     private final Map<Route, ConsumerWatch> watches = new HashMap<>();
 
     private volatile long watchedTerm;
+
+    private volatile long stopBeganNanos;
+    private volatile boolean cannotStart;
 
     /** The route that has failed longest comes first. */
     private volatile List<FailingRoute> failing = List.of();
@@ -86,6 +93,7 @@ public final class LeaderFitness {
         this.election = election;
         this.engine = engine;
         this.rule = new ResignationRule(TimeUnit.MILLISECONDS.toNanos(limitMillis), new Random(), nanos());
+        this.stopBeganNanos = nanos();
         this.healthPeriod = Duration.ofSeconds(limitMillis > 0 ? 1 : 5);
         engine.counters()
                 .prepare(
@@ -123,7 +131,7 @@ public final class LeaderFitness {
     }
 
     public boolean declines() {
-        return rule.declines(election.isLeading(), nanos());
+        return cannotStart || rule.declines(election.isLeading(), nanos());
     }
 
     /** Lets the member compete like any other, and takes back the resignation for a stuck route. */
@@ -144,7 +152,24 @@ public final class LeaderFitness {
                 election.otherLeader(),
                 engine.redlock().hasQuorum(),
                 mayMove);
-        return rule.decide(asked, situation, nanos());
+        BalancerCommand command = rule.decide(asked, situation, nanos());
+        followStopOfRoute();
+        return cannotStart ? BalancerCommand.OBSERVE : command;
+    }
+
+    /** A consumer whose stop hangs cannot start again, and nothing would take a new term away from this member. */
+    private void followStopOfRoute() {
+        long now = nanos();
+        if (!election.isOnlyRouteStopping()) {
+            stopBeganNanos = now;
+        }
+        boolean hangs = now - stopBeganNanos > HUNG_STOP.toNanos() && election.term() == 0;
+        if (hangs && !cannotStart) {
+            LOG.info(
+                    "This member does not compete for '{}' until the consumer of its route has stopped. Restart this member if that stop never ends",
+                    name());
+        }
+        cannotStart = hangs;
     }
 
     private void lookForFailures() {

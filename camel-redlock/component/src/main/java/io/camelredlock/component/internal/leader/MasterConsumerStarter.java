@@ -169,9 +169,10 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
                 .isPresent();
     }
 
-    /** Call this before camel-master hears of the leadership. */
-    void beforeEvent() {
+    /** Runs the call that tells camel-master of the leadership. */
+    void deliver(Runnable event) {
         delegate.ifPresent(MasterDelegate::remember);
+        delegate.ifPresentOrElse(known -> known.stopBeforeSteps(event), event);
     }
 
     /** camel-master calls this right before it stops its delegate, whoever stops the consumer of the route. */

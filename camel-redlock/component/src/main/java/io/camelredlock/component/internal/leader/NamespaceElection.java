@@ -471,6 +471,11 @@ public final class NamespaceElection implements ElectionHandle {
         }
 
         @Override
+        public boolean isOnlyRouteStopping() {
+            return listeners.areStoppingRoutes() && routes().size() == 1 && !listeners.includeRoute();
+        }
+
+        @Override
         public void atomically(Runnable action) {
             synchronized (machine) {
                 action.run();

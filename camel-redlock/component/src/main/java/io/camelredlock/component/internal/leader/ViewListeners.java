@@ -156,10 +156,20 @@ public final class ViewListeners {
                         listener.delivery::thread));
     }
 
+    /** Whether camel-master or a ClusteredRoutePolicy has not yet returned from the news of a loss. */
+    boolean areStoppingRoutes() {
+        return all.stream().anyMatch(listener -> !listener.isOfApplication && !listener.hasAnsweredLosses());
+    }
+
+    /** Whether a route from {@code redlock:} listens. */
+    boolean includeRoute() {
+        return routeListeners().findAny().isPresent();
+    }
+
     /** Keeps all news from the routes from {@code redlock:} until {@link #tellRoutes}. Returns false if there are none. */
     boolean holdRoutesBack() {
         routeListeners().forEach(RedlockConsumerListener::holdLossBack);
-        return routeListeners().findAny().isPresent();
+        return includeRoute();
     }
 
     /** Tells the routes from {@code redlock:} the present state, although the other listeners are held back. */
@@ -238,10 +248,10 @@ public final class ViewListeners {
 
         private void deliverChanges(Update update) {
             if (listener instanceof CamelClusterEventListener.Leadership leadership && !update.equals(delivered)) {
-                masterStart.ifPresent(MasterConsumerStarter::beforeEvent);
                 delivered = update;
-                callListener(() ->
-                        leadership.leadershipChanged(view, view.getLeader().orElse(null)));
+                Runnable event = () ->
+                        leadership.leadershipChanged(view, view.getLeader().orElse(null));
+                callListener(() -> masterStart.ifPresentOrElse(start -> start.deliver(event), event));
             }
             if (listener instanceof CamelClusterEventListener.Membership membership) {
                 deliverMembers(membership);

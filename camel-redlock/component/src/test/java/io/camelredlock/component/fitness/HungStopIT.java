@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.fitness;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.component.fixture.TestRoutes;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A JMS consumer does not stop while its exchange hangs, so its member cannot start that route in a later term. */
+@Tag("slow")
+@Tag("scenario")
+final class HungStopIT extends WatchedMembers {
+    /** Longer than the ttl and the vacancy after which a last resort steps in. */
+    private static final Duration RESTART_OF_OTHER = Duration.ofSeconds(10);
+
+    @RegisterExtension
+    static final JmsBroker BROKER = new JmsBroker();
+
+    private final String queue = "jms:" + UUID.randomUUID();
+
+    @ParameterizedTest
+    @CsvSource({"MASTER, stuck", "POLICY, abandon", "BALANCED, abandon and enable"})
+    void theMemberCompetesOnlyWhenItsConsumerHasStopped(Setup setup, String how) throws Exception {
+        use(setup);
+        if (how.equals("stuck")) {
+            a.context.getShutdownStrategy().setTimeout(1);
+            hangInConsumer(1_000);
+        } else {
+            hangInConsumer(0);
+            admin.abandon("orders");
+        }
+        await().atMost(PATIENCE).until(this::hasNoLease);
+
+        await().during(RESTART_OF_OTHER)
+                .atMost(PATIENCE)
+                .failFast(() -> !hasNoLease())
+                .until(() -> true);
+        if (how.endsWith("enable")) {
+            admin.enable("orders");
+        }
+        startPolling(b);
+        awaitEntry("b");
+
+        workMayEnd.countDown();
+        b.close();
+        a.context.createProducerTemplate().sendBody(queue, "8");
+        await().atMost(PATIENCE).until(() -> journal.count("a hangs") > 1);
+    }
+
+    @Test
+    void itStillCompetesForTheSakeOfAnotherRoute() throws Exception {
+        a.route(TestRoutes.of(r -> from(r, "other", "timer:other" + ONCE).process(journal.step("other"))));
+        hangInConsumer(0);
+        awaitEntry("other");
+
+        admin.abandon("orders");
+
+        await().atMost(PATIENCE).until(() -> journal.count("other") == 2);
+    }
+
+    private boolean hasNoLease() {
+        return a.peek("orders").fencingToken().isEmpty();
+    }
+
+    private void hangInConsumer(long resignWhenStuck) throws Exception {
+        a.context.addComponent("jms", BROKER.component());
+        a.route(TestRoutes.of(
+                        r -> from(r, "work", queue, stuckAfter(resignWhenStuck)).process(exchange -> hang("a"))))
+                .start();
+        a.context.createProducerTemplate().sendBody(queue, "7");
+        awaitEntry("a hangs");
+    }
+}
