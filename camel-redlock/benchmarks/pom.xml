@@ -11,7 +11,7 @@
 
   <artifactId>redlock-benchmarks</artifactId>
   <name>camel-redlock: benchmarks</name>
-  <description>Measures the figures of the manual, side by side with peers</description>
+  <description>Measures the figures of the manual, side by side with peers, and tests the switch from those peers</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -23,6 +23,8 @@
     <spring-integration.version>7.2.0</spring-integration.version>
     <spring.version>7.1.0</spring.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <!-- That of camel-kubernetes. -->
+    <fabric8.version>7.5.2</fabric8.version>
 
     <!-- The class names of the benchmarks to run. The word "quick" shortens them. -->
     <benchmarks>all</benchmarks>
@@ -136,6 +138,38 @@
       <artifactId>snappy-java</artifactId>
       <version>${snappy.version}</version>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-kubernetes</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>openshift-client</artifactId>
+        </exclusion>
+        <!-- It needs another Netty than Redisson, so the JDK's client takes its place. -->
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-vertx</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+      <version>${fabric8.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-main</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.camelredlock</groupId>
+      <artifactId>redlock-core</artifactId>
+      <type>${test-jar.type}</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -3,6 +3,7 @@ package io.camelredlock.benchmarks;
 
 import io.camelredlock.benchmarks.clients.ClientProcess;
 import io.camelredlock.benchmarks.clients.Samples;
+import io.camelredlock.benchmarks.routes.KubernetesPods;
 import io.camelredlock.benchmarks.routes.RouteMember.Service;
 import io.camelredlock.benchmarks.routes.ZooKeeperNode;
 import io.camelredlock.testkit.RedisNodes;
@@ -54,6 +55,8 @@ final class HandOver {
             return;
         }
         List<RouteGroup> groups = ours(Service.REDLOCK, 1, 1);
+        groups.add(
+                group(Service.REDLOCK_FAILOVER_PRESET, open(RedisNodes.start(1)).addresses()));
         int engines = groups.size();
         groups.addAll(theirs());
         startLeaders(groups, 1);
@@ -168,15 +171,22 @@ final class HandOver {
     }
 
     private List<RouteGroup> theirs() throws IOException, InterruptedException {
-        return List.of(
-                theirs(
-                        Service.ZOOKEEPER_10_S_SESSION,
-                        open(new ZooKeeperNode(folder())).address()),
-                theirs(Service.FILE_LOCK_EVERY_SECOND, folder().toString()),
-                theirs(Service.FILE_LOCK, folder().toString()));
+        List<RouteGroup> groups = new ArrayList<>();
+        groups.add(group(
+                Service.ZOOKEEPER_10_S_SESSION,
+                open(new ZooKeeperNode(folder())).address()));
+        groups.add(group(Service.FILE_LOCK_EVERY_SECOND, folder().toString()));
+        groups.add(group(Service.FILE_LOCK, folder().toString()));
+        if (System.getenv(KubernetesPods.URL) == null) {
+            System.out.println(
+                    "Skipping Camel's Kubernetes service: only '.ci/run soak kubernetes' has its API server");
+        } else {
+            groups.add(group(Service.KUBERNETES, "hand-over"));
+        }
+        return groups;
     }
 
-    private RouteGroup theirs(Service service, String address) {
+    private RouteGroup group(Service service, String address) {
         return open(new RouteGroup(service.name(), service, 1, address));
     }
 

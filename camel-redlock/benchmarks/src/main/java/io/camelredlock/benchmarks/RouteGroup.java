@@ -3,6 +3,7 @@ package io.camelredlock.benchmarks;
 
 import io.camelredlock.benchmarks.clients.ClientProcess;
 import io.camelredlock.benchmarks.clients.Samples;
+import io.camelredlock.benchmarks.routes.Platform;
 import io.camelredlock.benchmarks.routes.RouteMember;
 import io.camelredlock.benchmarks.routes.RouteMember.Service;
 import java.io.IOException;
@@ -20,6 +21,7 @@ final class RouteGroup implements AutoCloseable {
     private final Service service;
     private final int routes;
     private final String address;
+    private final Platform platform;
 
     /** The leader, and then the follower if there is one. */
     private final List<ClientProcess> members = new ArrayList<>();
@@ -33,6 +35,7 @@ final class RouteGroup implements AutoCloseable {
         this.service = service;
         this.routes = routes;
         this.address = address;
+        this.platform = Platform.of(service, address);
     }
 
     String name() {
@@ -45,7 +48,10 @@ final class RouteGroup implements AutoCloseable {
             group.members.add(ClientProcess.jvm(group.name, RouteMember.class));
             group.newest().send("start " + group.service + " " + group.routes + " " + group.address);
         }
-        groups.forEach(group -> group.newest().awaitReply());
+        for (RouteGroup group : groups) {
+            group.newest().awaitReply();
+            group.platform.started(group.newest().pid());
+        }
     }
 
     private ClientProcess newest() {
@@ -70,12 +76,14 @@ final class RouteGroup implements AutoCloseable {
     /** Stops the leader's context. Its JVM lives on until the gap is known, as it would while it closes other things. */
     void stopLeader() {
         members.get(0).ask("stop");
+        platform.ended(members.get(0).pid());
         noteLastMessages();
     }
 
     void killLeader() {
         noteLastMessages();
         members.get(0).close();
+        platform.ended(members.get(0).pid());
     }
 
     private void noteLastMessages() {
@@ -119,5 +127,6 @@ final class RouteGroup implements AutoCloseable {
     @Override
     public void close() {
         members.forEach(ClientProcess::close);
+        platform.close();
     }
 }

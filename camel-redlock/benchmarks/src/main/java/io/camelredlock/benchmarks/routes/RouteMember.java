@@ -26,6 +26,9 @@ public final class RouteMember {
     public enum Service {
         REDLOCK,
         REDLOCK_BALANCED,
+        REDLOCK_FAILOVER_PRESET,
+        /** Its address is the name of a group of {@link KubernetesPods}. */
+        KUBERNETES,
         FILE_LOCK,
         /** Looks at the lock ten times as often as by default. */
         FILE_LOCK_EVERY_SECOND,
@@ -82,14 +85,18 @@ public final class RouteMember {
         context.start();
     }
 
-    private static CamelClusterService create(Service service, String address) {
+    public static CamelClusterService create(Service service, String address) {
         return switch (service) {
-            case REDLOCK, REDLOCK_BALANCED -> {
+            case REDLOCK, REDLOCK_BALANCED, REDLOCK_FAILOVER_PRESET -> {
                 RedlockClusterService redlock = new RedlockClusterService();
                 redlock.setNodes(address);
                 redlock.setBalance(service == Service.REDLOCK_BALANCED);
+                if (service == Service.REDLOCK_FAILOVER_PRESET) {
+                    redlock.setPreset("failover");
+                }
                 yield redlock;
             }
+            case KUBERNETES -> new KubernetesPods(address).clusterService();
             case FILE_LOCK, FILE_LOCK_EVERY_SECOND -> {
                 FileLockClusterService files = new FileLockClusterService();
                 files.setRoot(address);
