@@ -24,7 +24,6 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
     private final Route route;
     private final RouteInputGate input;
     private final RunningCompletions work;
-    private final long term;
     private final AtomicBoolean isAsked = new AtomicBoolean();
     private volatile boolean isOver;
 
@@ -33,7 +32,19 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
         this.route = route;
         this.input = input;
         this.work = work;
-        this.term = work.term();
+    }
+
+    /** Camel stops the routes of a context one by one, and their waits together must not use its timeout up. */
+    static BooleanSupplier limitFromNow(RunningCompletions work) {
+        long end =
+                work.nanos() + Math.min(LONGEST_WAIT.toNanos(), work.timeoutNanos() / 2 - work.nanosInStopOfContext());
+        return () -> work.nanos() - end >= 0 || work.term() == 0;
+    }
+
+    static void await(BooleanSupplier condition) {
+        while (!Thread.currentThread().isInterrupted() && !condition.getAsBoolean()) {
+            LockSupport.parkNanos(NEXT_LOOK.toNanos());
+        }
     }
 
     @Override
@@ -42,19 +53,12 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
             try {
                 route.getCamelContext()
                         .getExecutorServiceManager()
-                        .newThread("RedlockStepStop", this::keepLimit)
+                        .newThread("RedlockStepStop", () -> stopStepsWhen(limitFromNow(work)))
                         .start();
             } catch (OutOfMemoryError noThread) {
                 stopSteps();
             }
         }
-    }
-
-    /** Camel stops the routes of a context one by one, and their waits together must not use its timeout up. */
-    private void keepLimit() {
-        long end =
-                work.nanos() + Math.min(LONGEST_WAIT.toNanos(), work.timeoutNanos() / 2 - work.nanosInStopOfContext());
-        stopStepsWhen(() -> work.nanos() - end >= 0 || work.term() != term);
     }
 
     @Override
@@ -74,9 +78,7 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
 
     private void stopStepsWhen(BooleanSupplier isDue) {
         try {
-            while (!isOver && !Thread.currentThread().isInterrupted() && !isDue.getAsBoolean()) {
-                LockSupport.parkNanos(NEXT_LOOK.toNanos());
-            }
+            await(() -> isOver || isDue.getAsBoolean());
         } finally {
             stopSteps();
         }
