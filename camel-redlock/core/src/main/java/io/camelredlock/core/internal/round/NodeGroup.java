@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,7 @@ public final class NodeGroup {
     private final Metrics metrics;
     private final Evidence[] observed;
     private final RandomGenerator random;
+    private final Object attemptOrder = new Object();
     private volatile Consumer<Evidence> afterCheck = shown -> {};
 
     public NodeGroup(NodeLists lists, RedlockOptions options, NodeTrust trust, Timers timers, Environment environment) {
@@ -143,10 +145,13 @@ public final class NodeGroup {
 
     /** Sends a command outside of any round, and passes the answer to the recipient if the node accepts the command. */
     public void send(int node, Command command, Consumer<Answer> recipient) {
-        submit(node, new Call(command, answer -> {
+        Call call = new Call(command, answer -> {
             observe(node, answer.evidence());
             recipient.accept(answer);
-        }));
+        });
+        if (screen(node, call).isEmpty()) {
+            submitTo(node, call);
+        }
     }
 
     /** Sets the action that follows each routine check of a node. */
@@ -170,14 +175,48 @@ public final class NodeGroup {
         }
     }
 
-    /** Like {@link Node#submit}. If the node throws, only its vote fails. */
-    Optional<Answer> submit(int node, Call call) {
+    /**
+     * Submits the calls of a round, and returns the final answer of each node that has not accepted its call. All nodes get the
+     * attempts of this engine in the same order. Attempts that split the nodes would otherwise look like one holder (S-A6).
+     */
+    @Nullable
+    Answer[] submit(@Nullable Call[] calls, boolean isAttempt) {
+        @Nullable Answer[] refusals = new Answer[calls.length];
+        for (int node = 0; node < calls.length; node++) {
+            Call call = calls[node];
+            refusals[node] = call == null ? null : screen(node, call).orElse(null);
+        }
+        if (isAttempt && calls.length > 1) {
+            synchronized (attemptOrder) {
+                submitUnrefused(calls, refusals);
+            }
+        } else {
+            submitUnrefused(calls, refusals);
+        }
+        return refusals;
+    }
+
+    private void submitUnrefused(@Nullable Call[] calls, @Nullable Answer[] refusals) {
+        for (int node = 0; node < calls.length; node++) {
+            Call call = calls[node];
+            if (call != null && refusals[node] == null) {
+                refusals[node] = submitTo(node, call).orElse(null);
+            }
+        }
+    }
+
+    /** Refuses a call for which the node is not trusted, and inspects that node instead. */
+    private Optional<Answer> screen(int node, Call call) {
         Optional<Answer> refusal =
                 NodeTrust.mints(call.command().verb()) ? trust.histories().refusal(node) : Optional.empty();
         if (refusal.isPresent()) {
             send(node, NodeHistories.inspection(call.command()));
-            return refusal;
         }
+        return refusal;
+    }
+
+    /** Like {@link Node#submit}. If the node throws, only its vote fails. */
+    private Optional<Answer> submitTo(int node, Call call) {
         try {
             return nodes.get(node).submit(call);
         } catch (RuntimeException | Error broken) {

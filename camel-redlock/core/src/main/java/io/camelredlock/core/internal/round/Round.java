@@ -10,7 +10,6 @@ import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -174,24 +173,22 @@ public final class Round {
             }
         }
         votes = Votes.awaited(calls.length, asked);
-        for (int node = 0; node < calls.length; node++) {
-            submit(node);
-        }
+        sent.or(asked); // set first, because a node may accept the call and then throw
+        submit();
         startNanos = nodes.timers().nowNotAhead(); // read after sending, so that a failing clock keeps no release back
         timer = nodes.timers().after(timeout.toNanos(), () -> run(() -> timeOut(timeout)));
         sending = false;
     }
 
-    private void submit(int node) {
-        Call call = calls[node];
-        if (call == null) {
-            return;
-        }
-        sent.set(node); // set first, because a node may accept the call and then throw
-        Optional<Answer> refusal = nodes.submit(node, call);
-        if (refusal.isPresent()) {
-            sent.clear(node);
-            vote(node, nodes.vote(node, call.command(), refusal.get()));
+    private void submit() {
+        @Nullable Answer[] refusals = nodes.submit(calls, verb == Verb.ACQUIRE);
+        for (int node = 0; node < calls.length; node++) {
+            Call call = calls[node];
+            Answer refusal = refusals[node];
+            if (call != null && refusal != null) {
+                sent.clear(node);
+                vote(node, nodes.vote(node, call.command(), refusal));
+            }
         }
     }
 
