@@ -62,7 +62,7 @@ final class PausesAfterFailoverIT {
         RedisNode replica = replication.replica(0);
         replication.isolate(old);
         engine.pauses().pause("orders", "maintenance", "ann", null);
-        assertThat(replica.get(key)).isEmpty();
+        assertThat(replica.keys(key)).isEmpty();
 
         RedisNode promoted = replication.awaitPromotion(old);
 
