@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.pause;
 
-import io.camelredlock.core.Node;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
-import io.camelredlock.core.internal.time.LeaseValidity;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -31,7 +28,8 @@ public record ForgottenHolders(NodeGroup nodes, Supplier<Optional<TakeoverDelay>
         if (cause.filter(ForgottenHolders::passes).isPresent() || (isLeadership && leadersWaitBeyondRollCall())) {
             return true;
         }
-        return (cause.isPresent() || mayOverlookLoss()) && sinceOrder.compareTo(longestSilentHold()) < 0;
+        return (cause.isPresent() || mayOverlookLoss())
+                && sinceOrder.compareTo(nodes.options().longestHold()) < 0;
     }
 
     private static boolean passes(TakeoverCause cause) {
@@ -56,12 +54,5 @@ public record ForgottenHolders(NodeGroup nodes, Supplier<Optional<TakeoverDelay>
                 IntStream.range(0, nodes.size())
                         .anyMatch(node -> nodes.trust().histories().last(node).evictedMillis() != 0);
         };
-    }
-
-    /** Behind an address that moves, the holder may go on extending its lease on the old server. */
-    private Duration longestSilentHold() {
-        Duration lag =
-                Collections.max(nodes.all().stream().map(Node::failoverLag).toList());
-        return nodes.options().longestHold().plus(LeaseValidity.finite(lag));
     }
 }
