@@ -19,6 +19,8 @@
     <!-- These tests mostly wait, and many read the log of their JVM. -->
     <it.forks>3</it.forks>
     <shedlock.version>6.10.0</shedlock.version>
+    <!-- Must match the other parts of Artemis, which Spring Boot manages. -->
+    <artemis.version>2.40.0</artemis.version>
   </properties>
 
   <dependencyManagement>
@@ -248,6 +250,34 @@
       <artifactId>shedlock-provider-redis-spring</artifactId>
       <version>${shedlock.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- An operator pauses the consumer of a real queue. Spring brings its own Commons Logging. -->
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-jms</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>artemis-jakarta-server</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>commons-logging</groupId>
+          <artifactId>commons-logging</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>artemis-jakarta-client</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>commons-logging</groupId>
+          <artifactId>commons-logging</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

@@ -15,7 +15,11 @@ import org.apache.camel.util.json.Jsoner;
 import org.springframework.context.ApplicationContext;
 
 /** Calls the endpoint {@code redlock} of an application, as an operator does. */
-record ActuatorClient(ApplicationContext application) {
+record ActuatorClient(String port) {
+
+    ActuatorClient(ApplicationContext application) {
+        this(application.getEnvironment().getRequiredProperty("local.server.port"));
+    }
 
     record Reply(int status, String contentType, String body) {
         JsonObject json() {
@@ -58,7 +62,6 @@ record ActuatorClient(ApplicationContext application) {
     }
 
     HttpRequest.Builder request(String path) {
-        String port = application.getEnvironment().getProperty("local.server.port");
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/redlock" + path));
     }
 
