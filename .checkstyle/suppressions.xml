@@ -3,4 +3,6 @@
 <suppressions>
   <!-- These records keep their released constructors. -->
   <suppress checks="ParameterNumber" files="(Options|Evidence)\.java$"/>
+  <!-- Spring Boot passes each field of a request as a parameter. -->
+  <suppress checks="ParameterNumber" files="RedlockActuatorEndpoint\.java$"/>
 </suppressions>

@@ -2,20 +2,27 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.leader.ClusterViews;
+import io.camelredlock.component.internal.monitor.ManagedLocks;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.OperatorActionLog;
+import io.camelredlock.component.internal.operate.ClusterActions;
 import java.util.List;
 import java.util.Map;
 import org.apache.camel.api.management.ManagedAttribute;
+import org.apache.camel.api.management.ManagedOperation;
 import org.apache.camel.api.management.ManagedResource;
+import org.jspecify.annotations.Nullable;
 
 /** The MBean of a cluster service. Thread-safe. */
 @ManagedResource(description = "Redlock cluster service")
 public final class ManagedRedlockService {
 
     private final ClusterViews service;
+    private final ClusterActions actions;
 
-    ManagedRedlockService(ClusterViews service) {
+    ManagedRedlockService(ClusterViews service, ClusterActions actions) {
         this.service = service;
+        this.actions = actions;
     }
 
     @ManagedAttribute(description = "The id of this member")
@@ -75,5 +82,35 @@ public final class ManagedRedlockService {
                 .filter(namespace -> namespace.role() == NamespaceReport.Role.LEADER)
                 .map(NamespaceReport::namespace)
                 .toList();
+    }
+
+    @ManagedAttribute(description = "The paused namespaces and jobs, with reason, author, start and end")
+    public List<Map<String, Object>> getPauses() {
+        return service.report().pausesAsMaps();
+    }
+
+    @ManagedOperation(
+            description = "Pauses a namespace or job on all members. Arguments: name, reason, duration (may be empty)")
+    public String pause(String name, String reason, @Nullable String duration) {
+        return ManagedLocks.withJdkFailure(
+                () -> actions.pauses(OperatorActionLog.JMX).pause(name, reason, duration));
+    }
+
+    @ManagedOperation(description = "Ends the pause of this name on all members")
+    public String resume(String name) {
+        return ManagedLocks.withJdkFailure(
+                () -> actions.pauses(OperatorActionLog.JMX).resume(name));
+    }
+
+    @ManagedOperation(description = "Asks Redis whether the work of this name has stopped on all members")
+    public Map<String, Object> pauseStatus(String name) {
+        return ManagedLocks.withJdkFailure(
+                () -> actions.pauses(OperatorActionLog.JMX).status(name));
+    }
+
+    @ManagedOperation(
+            description = "Has a member resign, abandon, disable or enable. Arguments: member, action, namespace")
+    public String relay(String member, String action, String namespace) {
+        return ManagedLocks.withJdkFailure(() -> actions.relay(member, action, namespace, OperatorActionLog.JMX));
     }
 }

@@ -3,6 +3,7 @@ package io.camelredlock.component;
 
 import io.camelredlock.component.internal.leader.NamespaceElection;
 import io.camelredlock.component.internal.monitor.OperatorActionLog;
+import io.camelredlock.component.internal.operate.NamespaceActions;
 import java.util.List;
 import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedOperation;
@@ -40,7 +41,7 @@ public final class ManagedRedlockView {
         return election.report().leaderAgeMillis();
     }
 
-    @ManagedAttribute(description = "leader, follower, leaving, disabled or idle")
+    @ManagedAttribute(description = "leader, follower, leaving, disabled, paused or idle")
     public String getRole() {
         return election.report().role().word();
     }

@@ -5,14 +5,14 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.JobRegistry;
 import io.camelredlock.component.internal.monitor.OperatorActionLog;
 import io.camelredlock.component.internal.monitor.OperatorActions;
-import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.component.internal.operate.ClusterActions;
+import io.camelredlock.component.internal.operate.NamespaceActions;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.recipes.ScheduledJob;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
 
@@ -104,13 +104,57 @@ public final class RedlockAdmin {
     }
 
     /**
-     * Runs the latest tick of a scheduled job again, on one member. Refuses while the job runs.
+     * Runs the latest tick of a scheduled job again, on one member. Refuses while the job runs or is paused.
      *
      * @return a sentence for the operator
      */
     public String runAgain(String job) {
         CamelEngine engine = engines.engine(service);
         return new OperatorActions(engine.redlock(), engine.jobs(), log).runAgain(job);
+    }
+
+    /**
+     * Pauses the namespace or job of this name on all members, also on those that start later. Running work finishes, so wait
+     * for {@link #pauseStatus}. A second call replaces the reason and the end. After a {@link RedlockException}, the pause may still
+     * take effect: repeat the call. Refuses without the option {@code clusterActions}, and if a simultaneous order has won.
+     *
+     * @param reason 1 to 200 characters
+     * @param duration from {@code 1s} to {@code 366d}, with a unit; null or blank for a pause that lasts until {@link #resume}
+     * @return a sentence for the operator
+     */
+    public String pause(String name, String reason, @Nullable String duration) {
+        return cluster().pauses(log).pause(name, reason, duration);
+    }
+
+    /**
+     * Ends a pause on all members, and may be repeated. It lifts no {@link #disable}. It fails and refuses as {@link #pause} does.
+     *
+     * @return a sentence for the operator
+     */
+    public String resume(String name) {
+        return cluster().pauses(log).resume(name);
+    }
+
+    /**
+     * Asks the nodes whether the work of a name has stopped on all members. Refuses without the option {@code clusterActions}.
+     *
+     * @return {@code name} and {@code state}, which is {@code active}, {@code pausing} or {@code paused}. The last two add {@code reason},
+     *     {@code by}, {@code since}, {@code until} and the map {@code waitsFor}, which is empty in the state {@code paused}.
+     */
+    public Map<String, Object> pauseStatus(String name) {
+        return cluster().pauses(log).status(name);
+    }
+
+    /**
+     * Has the named member act on a namespace, and passes on its answer or refusal. Both members need the option {@code clusterActions}.
+     *
+     * @param member its id, as the {@link #overview} lists it
+     * @param action {@code resign}, {@code abandon}, {@code disable} or {@code enable}
+     * @return a sentence for the operator
+     * @throws RedlockException if no answer comes within one ttl; the member may have acted all the same
+     */
+    public String relay(String member, String action, String namespace) {
+        return cluster().relay(member, action, namespace, log);
     }
 
     /**
@@ -153,11 +197,12 @@ public final class RedlockAdmin {
     }
 
     private NamespaceActions namespace(String name) {
-        Optional<RedlockClusterService> chosen = engines.service(service);
-        Stream<String> known = chosen.stream().flatMap(found -> found.views().namespaces().stream());
-        return chosen.flatMap(found -> found.views().peek(name))
-                .map(election -> new NamespaceActions(election, log))
-                .orElseThrow(() -> new IllegalArgumentException("This member has no namespace " + SafeText.quoted(name)
-                        + ". It has " + known.map(SafeText::quoted).toList() + "."));
+        return NamespaceActions.of(engines.service(service).map(RedlockClusterService::views), name, log);
+    }
+
+    private ClusterActions cluster() {
+        return engines.service(service)
+                .map(RedlockClusterService::actions)
+                .orElseThrow(() -> ClusterActions.refusal(log));
     }
 }

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.leader.ClusterViews;
 import io.camelredlock.component.internal.leader.IdleLeaderWatch;
 import io.camelredlock.component.internal.leader.ServiceLifecycle;
 import io.camelredlock.component.internal.leader.ServiceSettings;
+import io.camelredlock.component.internal.operate.ClusterActions;
 import io.camelredlock.component.internal.options.BeanOptions;
 import io.camelredlock.component.internal.steps.StepInterceptor;
 import io.camelredlock.component.internal.work.RouteLockLender;
@@ -92,8 +93,14 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
 
     private final RedlockConfiguration configuration = new RedlockConfiguration();
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
+    private final ClusterActions actions = new ClusterActions();
     private final ServiceLifecycle lifecycle = new ServiceLifecycle(
-            this, this::currentOptions, RedlockClusterEvent::new, ManagedRedlockService::new, ManagedRedlockView::new);
+            this,
+            this::currentOptions,
+            RedlockClusterEvent::new,
+            views -> new ManagedRedlockService(views, actions),
+            ManagedRedlockView::new,
+            actions::start);
 
     /** Returns the one view of a namespace and joins its election. */
     @Override
@@ -163,6 +170,10 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
 
     ClusterViews views() {
         return lifecycle.views();
+    }
+
+    ClusterActions actions() {
+        return actions;
     }
 
     ServiceLifecycle lifecycle() {
@@ -274,6 +285,7 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
         this.partitions.putAll(copy);
     }
 
+    @Override
     public boolean isClusterActions() {
         return clusterActions;
     }

@@ -59,6 +59,7 @@ final class ArchitectureTest {
                     "drain",
                     "fitness",
                     "leader",
+                    "operate",
                     "transaction",
                     "work",
                     "outage",

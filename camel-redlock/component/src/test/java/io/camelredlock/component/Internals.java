@@ -38,7 +38,7 @@ public final class Internals {
     }
 
     public static ManagedRedlockService mbeanOf(RedlockClusterService service) {
-        return new ManagedRedlockService(service.views());
+        return new ManagedRedlockService(service.views(), service.actions());
     }
 
     public static ManagedRedlockView mbeanOf(RedlockClusterView view) {

@@ -44,6 +44,7 @@ final class RedlockActuatorEndpoint {
         RedlockAdmin admin = new RedlockAdmin(context, service, "HTTP");
         return switch (operation) {
             case "holder" -> answer(() -> admin.holder(required("name", name)));
+            case "pauseStatus" -> answer(() -> admin.pauseStatus(required("name", name)));
             case "locks" -> answer(() -> admin.list(limit == null ? DEFAULT_LIMIT : limit));
             default -> unknown();
         };
@@ -54,6 +55,10 @@ final class RedlockActuatorEndpoint {
             @Selector String operation,
             @Nullable String name,
             @Nullable String grant,
+            @Nullable String reason,
+            @Nullable String duration,
+            @Nullable String member,
+            @Nullable String action,
             @Nullable String service,
             @Nullable Principal user) {
         if (!allowActions) {
@@ -70,6 +75,10 @@ final class RedlockActuatorEndpoint {
             case "disable" -> done(() -> admin.disable(required("name", name)));
             case "runAgain" -> done(() -> admin.runAgain(required("name", name)));
             case "enable" -> done(() -> admin.enable(required("name", name)));
+            case "pause" -> done(() -> admin.pause(required("name", name), required("reason", reason), duration));
+            case "resume" -> done(() -> admin.resume(required("name", name)));
+            case "relay" ->
+                done(() -> admin.relay(required("member", member), required("action", action), required("name", name)));
             default -> unknown();
         };
     }
@@ -100,7 +109,7 @@ final class RedlockActuatorEndpoint {
     private static WebEndpointResponse<Map<String, Object>> unknown() {
         return error(
                 WebEndpointResponse.STATUS_NOT_FOUND,
-                "Use GET for holder and locks, and POST for free, resign, abandon, disable, enable and runAgain.");
+                "Use GET for holder, locks and pauseStatus, and POST for free, resign, abandon, disable, enable, runAgain, pause, resume and relay.");
     }
 
     private static WebEndpointResponse<Map<String, Object>> error(int status, @Nullable String message) {

@@ -129,7 +129,8 @@ final class ActuatorEndpointIT {
     void exposingTheEndpointAllowsNoAction() throws Exception {
         try (Lease lease = hold(exposedOnly, "kept")) {
             String grant = b.holder("kept").getString("grant");
-            for (String action : List.of("/free", "/resign", "/abandon", "/disable", "/enable")) {
+            for (String action :
+                    List.of("/free", "/resign", "/abandon", "/disable", "/enable", "/pause", "/resume", "/relay")) {
                 Reply reply =
                         b.post(action, Map.of("name", action.equals("/free") ? "kept" : "reports", "grant", grant));
 
@@ -187,7 +188,16 @@ final class ActuatorEndpointIT {
         assertBad(a.get("/locks?limit=0"), "limit");
         assertBad(a.get("/locks?limit=1000000"), "limit");
         assertBad(a.post("/free", Map.of("name", "x")), "parameter grant");
+        assertBad(a.post("/pause", Map.of("name", "reports")), "parameter reason");
+        assertBad(a.post("/pause", Map.of("name", "reports", "reason", "why", "duration", "3600")), "duration must");
+        assertBad(a.post("/relay", Map.of("name", "reports", "action", "resign")), "parameter member");
+        assertBad(a.get("/pauseStatus?name=report"), "no namespace or job");
         assertBad(a.post("/disable", Map.of("name", "report")), "It has [\"reports\"]");
+    }
+
+    @Test
+    void aMemberWithoutClusterActionsRefusesTheStatusOfAPause() throws Exception {
+        assertThat(b.get("/pauseStatus?name=reports").status()).isEqualTo(409);
     }
 
     private static boolean competes(ActuatorClient member) throws Exception {

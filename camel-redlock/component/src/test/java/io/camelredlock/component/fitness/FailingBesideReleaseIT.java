@@ -43,15 +43,7 @@ final class FailingBesideReleaseIT extends WatchedMembers {
                 .start();
         awaitEntry("a");
 
-        try (JvmProcess earlier = JvmProcess.of(StandbyJvm.class)
-                .classPath(classPath)
-                .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
-                .arguments(
-                        nodes.addresses(),
-                        String.valueOf(setup == Setup.BALANCED),
-                        String.valueOf(TestMember.TTL.toMillis()))
-                .onLine(journal::write)
-                .start()) {
+        try (JvmProcess earlier = StandbyJvm.start(classPath, nodes.addresses(), setup == Setup.BALANCED, journal)) {
             awaitEntry("standby is up");
             if (fault.equals("stuck")) {
                 databaseOfA.suffer(() -> hang("a"));

@@ -28,7 +28,8 @@ public final class FailoverExample {
 
     /**
      * Takes {@code --sentinel} or {@code --cluster} instead of five independent nodes, and {@code break-safety} to fail the check.
-     * {@code --failing} breaks a route of the leader, on one node. {@code --balance} plays the {@link BalanceStory} instead.
+     * {@code --failing} breaks a route of the leader, and {@code --pause} pauses all routes, both on one node.
+     * {@code --balance} plays the {@link BalanceStory} instead.
      */
     public static void main(String[] arguments) throws IOException {
         List<String> words = new ArrayList<>(List.of(String.join(" ", arguments).split(" ")));
@@ -58,6 +59,7 @@ public final class FailoverExample {
             return switch (option) {
                 case "" -> new Deployment("", "5 Redis nodes", nodes.nodes(5), Story::onIndependentNodes);
                 case "--failing" -> new Deployment("-failing", "one Redis", nodes.nodes(1), Story::withFailingLeaders);
+                case "--pause" -> new Deployment("-pause", "one Redis", nodes.nodes(1), Story::withPause);
                 case "--sentinel" ->
                     new Deployment("-sentinel", "Redis Sentinel", nodes.sentinel(), Story::behindSentinel);
                 // With full coverage, all shards refuse writes while one of them has no master.
@@ -68,8 +70,9 @@ public final class FailoverExample {
                             nodes.cluster().arguments("--cluster-require-full-coverage", "no"),
                             Story::inCluster);
                 default ->
-                    throw new IllegalArgumentException("unexpected '" + option
-                            + "'; usage: [--sentinel | --cluster | --failing] [break-safety], or --balance alone");
+                    throw new IllegalArgumentException(
+                            "unexpected '" + option
+                                    + "'; usage: [--sentinel | --cluster | --failing | --pause] [break-safety], or --balance alone");
             };
         }
     }

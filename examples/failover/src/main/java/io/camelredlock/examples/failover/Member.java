@@ -21,13 +21,14 @@ final class Member {
         cluster.setMemberId(name);
         cluster.setNodes(arguments[1]);
         cluster.setResignWhenFailing(ShortLeases.FAILING_LIMIT.toMillis()); // An application allows about 30 s.
+        cluster.setClusterActions(true); // Lets an operator pause the routes on all members.
         ShortLeases.applyTo(cluster); // An application keeps the defaults.
 
         Probe probe = new Probe(cluster, ShortLeases.STEP_DOWN_MARGIN);
         Ledger ledger = new Ledger(Path.of(arguments[2]), safe);
         Processor append = exchange -> {
             long token = exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class);
-            probe.pauseIfAsked();
+            probe.stallIfAsked();
             ledger.append(name, token);
         };
 

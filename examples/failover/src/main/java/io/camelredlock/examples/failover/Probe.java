@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.examples.failover;
 
+import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterView;
+import io.camelredlock.core.RedlockException;
 import io.camelredlock.examples.failover.Recording.Event;
 import io.camelredlock.examples.failover.Recording.Kind;
 import java.io.BufferedReader;
@@ -15,20 +17,26 @@ import java.util.concurrent.TimeUnit;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.main.BaseMainSupport;
 import org.apache.camel.main.MainListenerSupport;
+import org.awaitility.core.ConditionFactory;
 
 /** Runs inside a member: reports its leadership on standard output and reads the story's commands from standard input. */
 @SuppressWarnings("FutureReturnValueIgnored") // The reports run until the JVM exits.
 final class Probe extends MainListenerSupport {
 
     /** Stalls the next tick between the leadership check and the append. */
+    static final String STALL = "stall";
+
+    /** Reports whether the member leads, and ends a stall. */
+    static final String ASK = "ask";
+
+    /** Pauses the namespace on all members, and reports when its work has stopped. */
     static final String PAUSE = "pause";
 
-    /** Reports whether the member leads, and ends a pause. */
-    static final String ASK = "ask";
+    static final String RESUME = "resume";
 
     private final RedlockClusterService cluster;
     private final Duration stepDownMargin;
-    private volatile CountDownLatch pause = new CountDownLatch(0);
+    private volatile CountDownLatch stall = new CountDownLatch(0);
     private long token;
     private long validUntil;
 
@@ -37,10 +45,10 @@ final class Probe extends MainListenerSupport {
         this.stepDownMargin = stepDownMargin;
     }
 
-    void pauseIfAsked() throws InterruptedException {
-        if (pause.getCount() > 0) {
-            report(Kind.PAUSED);
-            pause.await();
+    void stallIfAsked() throws InterruptedException {
+        if (stall.getCount() > 0) {
+            report(Kind.STALLED);
+            stall.await();
         }
     }
 
@@ -87,13 +95,29 @@ final class Probe extends MainListenerSupport {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                 .lines()
                 .forEach(command -> {
-                    if (command.equals(PAUSE)) {
-                        pause = new CountDownLatch(1);
-                    } else {
-                        report(view.getLocalMember().isLeader() ? Kind.LEADS : Kind.FOLLOWS);
-                        pause.countDown();
+                    switch (command) {
+                        case STALL -> stall = new CountDownLatch(1);
+                        case PAUSE -> pause();
+                        case RESUME -> operator().resume("orders");
+                        default -> {
+                            report(view.getLocalMember().isLeader() ? Kind.LEADS : Kind.FOLLOWS);
+                            stall.countDown();
+                        }
                     }
                 });
+    }
+
+    /** An operator sends the same requests over HTTP or JMX, and repeats those that Redis has not answered. */
+    private void pause() {
+        ConditionFactory patiently =
+                MemberProcesses.await("orders is paused").ignoreExceptionsInstanceOf(RedlockException.class);
+        patiently.untilAsserted(() -> operator().pause("orders", "maintenance of the ledger", "1h"));
+        patiently.until(() -> "paused".equals(operator().pauseStatus("orders").get("state")));
+        report(Kind.PAUSED);
+    }
+
+    private RedlockAdmin operator() {
+        return new RedlockAdmin(cluster.getCamelContext(), null, "the example");
     }
 
     private synchronized void report(Kind kind) {

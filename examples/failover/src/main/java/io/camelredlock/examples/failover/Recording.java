@@ -31,6 +31,7 @@ final class Recording {
         EXTENDED,
         LOST,
         STOPPING,
+        STALLED,
         PAUSED,
         LEADS,
         FOLLOWS;
@@ -46,6 +47,7 @@ final class Recording {
         FREEZE,
         STOP,
         FAILURE,
+        RESUME,
         PROMOTION
     }
 
@@ -149,7 +151,7 @@ final class Recording {
                 .toList();
     }
 
-    /** A member that stops or resigns releases its lease after its last tick. Any other lease counts until it expires. */
+    /** A member that stops, resigns or is paused releases its lease after its last tick. Any other lease counts until it expires. */
     private long end(Event gain) {
         Predicate<Event> ofTerm =
                 event -> event.token() == gain.token() && event.process().equals(gain.process());
@@ -158,7 +160,8 @@ final class Recording {
                 .mapToLong(Event::validUntil)
                 .max()
                 .orElseThrow();
-        boolean resigns = events(Kind.FAILING).anyMatch(event -> event.process().equals(gain.process()));
+        boolean resigns = events(Kind.FAILING).anyMatch(event -> event.process().equals(gain.process()))
+                || events(Kind.PAUSED).anyMatch(event -> event.nanos() > gain.nanos());
         return events(resigns ? Kind.LOST : Kind.STOPPING)
                 .filter(ofTerm)
                 .map(stop -> Math.max(stop.nanos(), lastTick(gain.token())))

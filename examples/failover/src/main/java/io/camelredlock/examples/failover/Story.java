@@ -83,6 +83,32 @@ final class Story {
         watch(ShortLeases.FAILING_LIMIT.plusSeconds(2));
     }
 
+    /** A follower pauses the routes. The pause outlasts all members, and ends through one of their successors. */
+    void withPause() {
+        String follower = leader.member().equals("A") ? "B" : "A";
+        long ordered = recording.mark("order", "pause through " + follower);
+        members.get(follower).send(Probe.PAUSE);
+        long paused = members.awaitReport(follower, ordered, Kind.PAUSED).nanos();
+        recording.say("the status says paused; all members restart");
+        MemberProcesses.NAMES.forEach(this::terminate);
+        members.start(MemberProcesses.NAMES);
+        MemberProcesses.await("the new members could have led").pollDelay(TTL).until(() -> true);
+        recording.check(
+                recording.ticks().stream().allMatch(tick -> tick.nanos() < paused),
+                "the route worked during the pause");
+        long resumed = recording.mark("order", "resume through C");
+        members.get("C").send(Probe.RESUME);
+        awaitNextLeader(Trigger.RESUME, resumed, Duration.ofMillis(500));
+        watch(MOMENT.multipliedBy(2));
+    }
+
+    private void terminate(String name) {
+        JvmProcess process = members.get(name);
+        process.terminate();
+        recording.check(process.awaitExit(Duration.ofSeconds(15)).isPresent(), name + " did not exit");
+        recording.state(name, Kind.DOWN);
+    }
+
     private void killLeader() {
         String name = leader.member();
         long killed = fault("SIGKILL to", List.of(name), Kind.DOWN);
@@ -96,8 +122,8 @@ final class Story {
     void freezeLeader() {
         Term old = leader;
         JvmProcess process = members.get(old.member());
-        process.send(Probe.PAUSE);
-        members.awaitReport(old.member(), old.from(), Kind.PAUSED);
+        process.send(Probe.STALL);
+        members.awaitReport(old.member(), old.from(), Kind.STALLED);
         long frozen = fault("SIGSTOP to", List.of(old.member()), Kind.FROZEN);
         process.freeze();
         awaitNextLeader(Trigger.FREEZE, frozen, TTL.plusMillis(500));
@@ -116,11 +142,8 @@ final class Story {
 
     private void stopLeader() {
         Term old = leader;
-        JvmProcess process = members.get(old.member());
         recording.mark("order", "SIGTERM to " + old.member());
-        process.terminate();
-        recording.check(process.awaitExit(Duration.ofSeconds(15)).isPresent(), old.member() + " did not exit");
-        recording.state(old.member(), Kind.DOWN);
+        terminate(old.member());
         awaitNextLeader(Trigger.STOP, recording.lastTick(old.token()), Duration.ofMillis(250));
     }
 

@@ -38,6 +38,9 @@ public final class Balancer {
     private static final int SHORTEST_PAUSE_MILLIS = 5;
     private static final int LONGEST_PAUSE_MILLIS = 50;
 
+    /** For how long after a pause a member waits for the others to learn of its end. */
+    private static final Duration RESUMPTION = Duration.ofSeconds(1);
+
     private static final int MAX_WEIGHT = 1_000;
 
     private final CamelEngine engine;
@@ -45,6 +48,7 @@ public final class Balancer {
     private final int weight;
     private final Collection<? extends ElectionHandle> all;
     private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final Map<String, Long> lastPausedNanos = new HashMap<>();
 
     private volatile Map<String, Integer> shares = Map.of();
     private @Nullable BalancingGroup group;
@@ -161,13 +165,31 @@ public final class Balancer {
         Map<Integer, String> observed = new HashMap<>();
         IntStream.range(0, elections.size())
                 .forEach(at -> elections.get(at).observedLeader().ifPresent(leader -> observed.put(at, leader)));
+        List<PeerReport> others = current.others();
         return new GroupSnapshot(
                 elections.size(),
                 self,
-                current.others(),
+                others,
                 observed,
-                where(elections, ElectionHandle::isDraining),
+                withheld(elections, others),
                 current.requests().wanted(current.namespaces()));
+    }
+
+    /**
+     * Returns the namespaces that are not vacant although nobody leads them. Otherwise the first member to learn that a pause has
+     * ended would take its namespace, even a standby.
+     */
+    private BitSet withheld(List<? extends ElectionHandle> elections, List<PeerReport> others) {
+        long now = engine.redlock().ticker().nanos();
+        lastPausedNanos.values().removeIf(nanos -> now - nanos > RESUMPTION.toNanos());
+        BitSet paused = where(elections, ElectionHandle::isPaused);
+        paused.stream().forEach(at -> lastPausedNanos.put(elections.get(at).namespace(), now));
+        BitSet withheld = new BitSet();
+        others.forEach(other -> withheld.or(other.declines()));
+        withheld.and(where(elections, election -> lastPausedNanos.containsKey(election.namespace())));
+        withheld.or(paused);
+        withheld.or(where(elections, ElectionHandle::isDraining));
+        return withheld;
     }
 
     private static BitSet where(List<? extends ElectionHandle> elections, Predicate<ElectionHandle> test) {

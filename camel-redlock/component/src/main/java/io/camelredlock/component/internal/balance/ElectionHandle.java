@@ -11,8 +11,11 @@ public interface ElectionHandle {
     /** Whether a route or other code uses the namespace, and the context is not about to stop. */
     boolean isInUse();
 
-    /** Whether the namespace is disabled on this member, or the member has resigned from it or cannot work. */
+    /** Whether the namespace is paused or disabled, or the member has resigned from it or cannot work. */
     boolean declines();
+
+    /** Whether an operator has paused the namespace on all members. */
+    boolean isPaused();
 
     boolean isLeading();
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param namespaces the number of namespaces
  * @param observed the leaders that this member has seen in the elections, who need not belong to the group
- * @param draining the namespaces that this member has given up and still holds
+ * @param draining the namespaces that this member has given up and still holds, and those that a pause withholds
  * @param wanted the namespaces that members outside the group want from this standby
  */
 record GroupSnapshot(

@@ -28,6 +28,7 @@ public final class LeadershipDrain {
         MOVE("for balance"),
         RESIGN("because this member resigned"),
         DISABLE("because the namespace was disabled"),
+        PAUSE("because an operator paused the namespace"),
         SUSPEND("because the context was suspended"),
         UNUSED("because its view was stopped"),
         STOP("because the context stops");

@@ -106,6 +106,12 @@ public final class JobRegistry {
         return Optional.ofNullable(jobs.get(name)).map(entries -> entries.get(0).job());
     }
 
+    /** Whether a job of this name runs on this member, even without its lock. */
+    public boolean isRunningHere(String name) {
+        return jobs.getOrDefault(name, List.of()).stream()
+                .anyMatch(entry -> entry.job().isRunningHere());
+    }
+
     /** Reads local state only. */
     public List<JobStatus> statuses() {
         return jobs.values().stream()

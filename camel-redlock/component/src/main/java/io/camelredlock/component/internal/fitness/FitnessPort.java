@@ -25,6 +25,9 @@ public interface FitnessPort {
     /** Whether this member has stepped down and waits for its work. */
     boolean isDraining();
 
+    /** Whether an operator has paused the namespace on all members. */
+    boolean isPaused();
+
     /** The other member that leads, as far as this one knows. */
     Optional<String> otherLeader();
 

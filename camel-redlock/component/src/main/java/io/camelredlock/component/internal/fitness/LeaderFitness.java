@@ -150,7 +150,8 @@ public final class LeaderFitness {
                 election.isLeading() ? election.term() : 0,
                 election.isDraining(),
                 election.otherLeader(),
-                engine.redlock().hasQuorum(),
+                // Like an outage, a pause is no vacancy that a last resort should fill.
+                engine.redlock().hasQuorum() && !election.isPaused(),
                 mayMove);
         BalancerCommand command = rule.decide(asked, situation, nanos());
         followStopOfRoute();
@@ -266,6 +267,11 @@ public final class LeaderFitness {
         rule.setHungWork(true);
         election.resign(PAUSE);
         leftBehind.add(work);
+    }
+
+    /** Whether work of an abandoned term still ran at the latest look. */
+    public boolean hasLeftWork() {
+        return !leftBehind.isEmpty();
     }
 
     /** Whether the present term ends because its work hangs. */

@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.balance.Balancer;
 import io.camelredlock.component.internal.balance.PartitionRoutes;
 import io.camelredlock.component.internal.monitor.EngineState;
 import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.monitor.PauseReport;
 import io.camelredlock.component.internal.monitor.ServiceReport;
 import java.util.Collection;
 import java.util.Comparator;
@@ -71,6 +72,20 @@ public final class ClusterViews {
         return elections.keySet().stream().sorted().toList();
     }
 
+    /** Lets the elections and the balancer act on changed pauses before their next period. */
+    public void followPauses() {
+        elections.values().forEach(NamespaceElection::followContext);
+        member.balancer().ifPresent(Balancer::wake);
+    }
+
+    /** Whether work of the namespace runs on this member or could begin, also without a lease. May block. */
+    public boolean mayWorkOn(String namespace) {
+        return peek(namespace)
+                .filter(election -> election.mayHaveWork()
+                        || followers.running(election).findAny().isPresent())
+                .isPresent();
+    }
+
     public ServiceStatus status() {
         return service.getStatus();
     }
@@ -94,6 +109,10 @@ public final class ClusterViews {
                 namespaces,
                 new TreeMap<>(shares),
                 missing,
-                followers.routeIds());
+                followers.routeIds(),
+                member.engineIfOpen().stream()
+                        .flatMap(open -> open.redlock().pauses().all().stream())
+                        .map(PauseReport::new)
+                        .toList());
     }
 }

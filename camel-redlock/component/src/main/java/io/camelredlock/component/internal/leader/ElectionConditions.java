@@ -7,7 +7,7 @@ import io.camelredlock.component.internal.balance.BalancerCommand;
  * Everything that decides the state of a namespace.
  *
  * @param inUse whether the view is started
- * @param enabled false while the namespace is disabled, or the member has resigned from it
+ * @param enabled false while the namespace is disabled or paused, or the member has resigned from it
  * @param elected whether the engine has a term for this member
  * @param draining whether a drain is waiting for work
  */

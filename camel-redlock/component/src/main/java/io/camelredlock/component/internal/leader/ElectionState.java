@@ -23,10 +23,10 @@ enum ElectionState {
     }
 
     /** The role that operators see of a member that does not lead. A lease may run out before the machine leaves LEADING. */
-    Role roleWithoutTerm(boolean disabled) {
+    Role roleWithoutTerm(boolean disabled, boolean paused) {
         return switch (this) {
             case IDLE -> disabled ? Role.DISABLED : Role.IDLE;
-            case RESTING, OBSERVING -> disabled ? Role.DISABLED : Role.FOLLOWER;
+            case RESTING, OBSERVING -> disabled ? Role.DISABLED : paused ? Role.PAUSED : Role.FOLLOWER;
             case COMPETING, LEADING, MOVING -> Role.FOLLOWER;
             case DRAINING -> Role.LEAVING;
         };

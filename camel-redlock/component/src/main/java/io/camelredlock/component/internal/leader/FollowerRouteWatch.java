@@ -74,7 +74,7 @@ final class FollowerRouteWatch {
     }
 
     /** Asks about the route first and last, because the policy may start or stop it between two of these questions. */
-    private Stream<Route> running(NamespaceElection election) {
+    Stream<Route> running(NamespaceElection election) {
         return standingBy(election).filter(route -> consumes(route) && isSettledFollower(election) && consumes(route));
     }
 

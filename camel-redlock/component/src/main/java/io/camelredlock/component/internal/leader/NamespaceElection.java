@@ -165,7 +165,7 @@ public final class NamespaceElection implements ElectionHandle {
 
     private NamespaceReport report(List<String> idle) {
         LeaderState state = state();
-        Role role = state.leads() ? Role.LEADER : machine.state().roleWithoutTerm(isDisabled());
+        Role role = state.leads() ? Role.LEADER : machine.state().roleWithoutTerm(isDisabled(), isPaused());
         return history.report(namespace(), role, state, Optional.ofNullable(election), idle, fitness);
     }
 
@@ -209,7 +209,31 @@ public final class NamespaceElection implements ElectionHandle {
 
     @Override
     public boolean declines() {
-        return isDisabled() || fitness.filter(LeaderFitness::declines).isPresent();
+        return isDisabled()
+                || isPaused()
+                || (mayHaveMissedPause() && !isLeading())
+                || fitness.filter(LeaderFitness::declines).isPresent();
+    }
+
+    @Override
+    public boolean isPaused() {
+        CamelEngine open = engine;
+        return open != null && open.redlock().pauses().of(namespace()).isPresent();
+    }
+
+    private boolean mayHaveMissedPause() {
+        CamelEngine open = engine;
+        return open != null && open.redlock().pauses().isStale();
+    }
+
+    /** A term that is lost or abandoned has no drain, so its listeners, polls and exchanges may outlast it. */
+    boolean mayHaveWork() {
+        ElectionState state = machine.state();
+        return state.competes()
+                || state == ElectionState.DRAINING
+                || (history.transitions() > 0 && !listeners.areSettled())
+                || fitness.filter(LeaderFitness::hasLeftWork).isPresent()
+                || member.routes().isBusy(namespace());
     }
 
     public boolean isDisabled() {
@@ -364,6 +388,16 @@ public final class NamespaceElection implements ElectionHandle {
         }
 
         @Override
+        public boolean isPaused() {
+            return NamespaceElection.this.isPaused();
+        }
+
+        @Override
+        public boolean mayHaveMissedPause() {
+            return NamespaceElection.this.mayHaveMissedPause();
+        }
+
+        @Override
         public boolean holdsLease() {
             return fencingToken().isPresent();
         }
@@ -398,7 +432,7 @@ public final class NamespaceElection implements ElectionHandle {
             return switch (reason) {
                 case MOVE -> DrainableRoutes.atMove(view, member.routes(), threads);
                 case STOP -> DrainableRoutes.atStop(namespace(), member.routes(), threads);
-                case RESIGN, DISABLE, SUSPEND, UNUSED -> DrainableRoutes.atLoss(view, member.routes(), threads);
+                case RESIGN, DISABLE, PAUSE, SUSPEND, UNUSED -> DrainableRoutes.atLoss(view, member.routes(), threads);
             };
         }
 

@@ -169,7 +169,7 @@ final class NamespaceStateMachine {
             followDrain();
             followResignation();
             ElectionConditions now = new ElectionConditions(
-                    around.context(), inUse, wish == Wish.ENABLED, assignment, around.isElected(), drain != null);
+                    around.context(), inUse, isEnabled(), assignment, around.isElected(), drain != null);
             ElectionState next = now.wanted(state);
             if (next == state) {
                 instructEngine(now);
@@ -177,6 +177,11 @@ final class NamespaceStateMachine {
             }
             enter(next, now);
         }
+    }
+
+    /** An old reading of the pauses lets no term begin. It ends none, because a leader may outlast a fail-over of Redis. */
+    private boolean isEnabled() {
+        return wish == Wish.ENABLED && (state.leads() || !around.mayHaveMissedPause()) && !around.isPaused();
     }
 
     private synchronized void followDrain() {
@@ -266,7 +271,11 @@ final class NamespaceStateMachine {
                     : LeadershipDrain.Reason.UNUSED;
         }
         if (!now.enabled()) {
-            return wish == Wish.RESIGNED ? LeadershipDrain.Reason.RESIGN : LeadershipDrain.Reason.DISABLE;
+            return switch (wish) {
+                case RESIGNED -> LeadershipDrain.Reason.RESIGN;
+                case DISABLED -> LeadershipDrain.Reason.DISABLE;
+                case ENABLED -> LeadershipDrain.Reason.PAUSE;
+            };
         }
         return now.context() == ElectionConditions.Context.SUSPENDED
                 ? LeadershipDrain.Reason.SUSPEND

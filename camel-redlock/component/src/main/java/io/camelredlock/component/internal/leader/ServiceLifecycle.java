@@ -12,6 +12,7 @@ import io.camelredlock.component.internal.outline.ClusteredRouteWarnings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,6 +40,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     private final LocalMember member;
     private final ClusterViews views;
     private final ServiceMBeans mbeans;
+    private final BiConsumer<CamelEngine, ClusterViews> startClusterActions;
     private final ViewUsers users = new ViewUsers();
     private final RunningCompletions.Terms terms = this::tokenOf;
 
@@ -48,8 +50,10 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
             Supplier<RedlockConfiguration> options,
             LocalMember.EventFactory events,
             Function<ClusterViews, Object> serviceMBean,
-            Function<NamespaceElection, Object> viewMBean) {
+            Function<NamespaceElection, Object> viewMBean,
+            BiConsumer<CamelEngine, ClusterViews> startClusterActions) {
         this.service = service;
+        this.startClusterActions = startClusterActions;
         this.partitions = new PartitionRoutes(service::getPartitions);
         this.member = new LocalMember(service, options, events, this::startWatches, this::membersChanged);
         this.views = new ClusterViews(service, member, partitions);
@@ -173,6 +177,10 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     }
 
     private void startWatches(CamelEngine engine) {
+        if (service.isClusterActions()) {
+            member.monitor().meters().watchPauses(engine.redlock().pauses());
+            startClusterActions.accept(engine, views);
+        }
         engine.repeat(CONTEXT_CHECK, "follow the state of the context", this::followContext);
         partitions.followReloads(service.getCamelContext(), engine);
         views.followers().start(engine);

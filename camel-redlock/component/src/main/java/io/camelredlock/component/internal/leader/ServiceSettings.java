@@ -20,4 +20,6 @@ public interface ServiceSettings extends CamelClusterService, StatefulService, S
     int getWeight();
 
     Map<String, String> getPartitions();
+
+    boolean isClusterActions();
 }

@@ -15,6 +15,12 @@ interface StateMachinePort extends DrainPort {
     /** Whether the engine has a term for this member, and has not been told to leave it. */
     boolean isElected();
 
+    /** Whether an operator has paused the namespace on all members. */
+    boolean isPaused();
+
+    /** Whether this member obeys pauses, but has not read them within one ttl. */
+    boolean mayHaveMissedPause();
+
     /** Competes, or continues a term whose lease has not been released yet. */
     void compete();
 

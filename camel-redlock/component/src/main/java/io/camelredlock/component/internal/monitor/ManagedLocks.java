@@ -53,8 +53,9 @@ public final class ManagedLocks {
         return withJdkFailure(() -> actions.runAgain(name));
     }
 
+    /** Runs an operation of an MBean, and turns a failure of Redis into an exception that every client knows. */
     @SuppressWarnings("UnusedException") // a remote client could not load the class of the cause
-    private static <T> T withJdkFailure(Supplier<T> action) {
+    public static <T> T withJdkFailure(Supplier<T> action) {
         try {
             return action.get();
         } catch (RedlockException failed) {

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.engine.FeatureCounters;
 import io.camelredlock.core.Metrics;
+import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
 import java.util.Locale;
@@ -47,6 +48,9 @@ public class Meters implements Metrics {
 
     /** Registers the gauge of how many namespaces this member should lead. */
     public void watchShare(IntSupplier share) {}
+
+    /** Registers the meters of {@code clusterActions}. Call this before the first namespace or job. */
+    public void watchPauses(Pauses pauses) {}
 
     /** Removes all meters from the registry. */
     void close() {}

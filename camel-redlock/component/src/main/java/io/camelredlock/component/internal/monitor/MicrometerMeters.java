@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.monitor;
 import io.camelredlock.component.internal.engine.FeatureCounters;
 import io.camelredlock.component.internal.engine.JobRegistry;
 import io.camelredlock.core.Loss;
+import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.Verb;
@@ -64,18 +65,20 @@ final class MicrometerMeters extends Meters {
     private final Queue<Meter> meters = new ConcurrentLinkedQueue<>();
     private final Map<String, List<Timer>> votes = new ConcurrentHashMap<>();
 
-    // The timers of the engine's rounds, indexed by the ordinals of the verb and the result.
-    private final List<List<Timer>> rounds;
+    // The timers of the engine's rounds, indexed by the ordinal of the result.
+    private final Map<Verb, List<Timer>> rounds = new ConcurrentHashMap<>();
     private final List<Counter> losses;
     private final List<Timer> lockWaits;
     private final Timer locksHeld;
     private final Timer waitsHeld;
     private final Timer waitsGivenUp;
 
+    private volatile @Nullable Pauses pauses;
+
     MicrometerMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
         this.tags = tags;
-        this.rounds = Stream.of(Verb.values()).map(this::timersOf).toList();
+        Stream.of(Verb.values()).filter(verb -> verb != Verb.PAUSES).forEach(this::timersOf);
         this.lockWaits = Stream.of(Wait.values())
                 .map(result -> timer("lock.wait", "Time that callers waited for a lock", "result", word(result)))
                 .toList();
@@ -106,7 +109,7 @@ final class MicrometerMeters extends Meters {
 
     @Override
     public void round(Verb verb, Result result, long nanos) {
-        rounds.get(verb.ordinal()).get(result.ordinal()).record(nanos, TimeUnit.NANOSECONDS);
+        timersOf(verb).get(result.ordinal()).record(nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -177,6 +180,7 @@ final class MicrometerMeters extends Meters {
         counter("transitions", "How often this member gained or lost the namespace", ofView, transitions::getAsInt);
         gauge("leader.idle.routes", "Routes that do not work although this member leads", ofView, idleRoutes::getAsInt);
         gauge("leader.failing.routes", "Routes of this leader whose consumers fail", ofView, failingRoutes::getAsInt);
+        watchPause("leader.paused", namespace, ofView);
     }
 
     @Override
@@ -214,6 +218,24 @@ final class MicrometerMeters extends Meters {
         Supplier<Optional<JobStatus>> job = () -> jobs.find(name).map(ScheduledJob::status);
         gauge("tick.finished.seconds", FINISHED, named, () -> seconds(job.get().flatMap(JobStatus::finished)));
         gauge("tick.due.seconds", DUE, named, () -> seconds(job.get().flatMap(JobStatus::due)));
+        watchPause("tick.paused", name, named);
+    }
+
+    @Override
+    public void watchPauses(Pauses pauses) {
+        this.pauses = pauses;
+        timersOf(Verb.PAUSES);
+    }
+
+    private void watchPause(String meter, String name, Tags labels) {
+        Pauses known = pauses;
+        if (known != null) {
+            gauge(
+                    meter,
+                    "1 during an operator's pause",
+                    labels,
+                    () -> known.of(name).isPresent() ? 1 : 0);
+        }
     }
 
     private static double seconds(Optional<Instant> time) {
@@ -241,9 +263,11 @@ final class MicrometerMeters extends Meters {
     }
 
     private List<Timer> timersOf(Verb verb) {
-        return Stream.of(Result.values())
-                .map(result -> timer("rounds", ROUNDS, "verb", word(verb), "result", word(result)))
-                .toList();
+        return rounds.computeIfAbsent(
+                verb,
+                missing -> Stream.of(Result.values())
+                        .map(result -> timer("rounds", ROUNDS, "verb", word(verb), "result", word(result)))
+                        .toList());
     }
 
     private List<Timer> timersOf(String node) {

@@ -39,6 +39,8 @@ public record NamespaceReport(
         LEAVING,
         /** Observes without competing. */
         DISABLED,
+        /** Does not compete, because an operator has paused the namespace on all members. */
+        PAUSED,
         /** Takes no part, because no route uses the namespace. */
         IDLE;
 

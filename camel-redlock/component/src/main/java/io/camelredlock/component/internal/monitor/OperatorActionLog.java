@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.core.RedlockException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,17 @@ public record OperatorActionLog(String caller) {
         LOG.info("An operator ({}) asks this member to {}", SafeText.line(caller), action);
     }
 
-    void failed(RuntimeException failure) {
+    /** Makes a request, and logs if it fails or is refused. */
+    public <T> T attempt(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (RedlockException | IllegalStateException | IllegalArgumentException failure) {
+            failed(failure);
+            throw failure;
+        }
+    }
+
+    private void failed(RuntimeException failure) {
         String reason = String.valueOf(failure.getMessage());
         LOG.info("The request of an operator ({}) failed: {}", SafeText.line(caller), SafeText.line(reason));
     }

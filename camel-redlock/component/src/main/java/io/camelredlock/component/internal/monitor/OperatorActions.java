@@ -8,7 +8,6 @@ import io.camelredlock.core.HeldLock;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.LockList;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.recipes.JobStatus;
 import io.camelredlock.core.recipes.ScheduledJob;
@@ -47,7 +46,7 @@ public record OperatorActions(Redlock redlock, JobRegistry jobs, OperatorActionL
         Resource.lock(name); // refuses an illegal name before it is logged
         String lock = "lock " + SafeText.quoted(name);
         log.asked("free " + lock + " with grant " + SafeText.quoted(grant));
-        ForcedRelease removed = remove(name, grant);
+        ForcedRelease removed = log.attempt(() -> remove(name, grant));
         if (!removed.wasHeld()) {
             throw log.refused("Nobody holds " + lock + " under this grant any more, so nothing was freed.");
         }
@@ -68,27 +67,18 @@ public record OperatorActions(Redlock redlock, JobRegistry jobs, OperatorActionL
                                 .map(known -> SafeText.quoted(known.name()))
                                 .toList() + "."));
         log.asked("run the latest tick of job " + SafeText.quoted(name) + " again");
-        try {
-            return "One member will run tick " + job.runAgain() + " of job " + SafeText.quoted(name) + " again.";
-        } catch (RedlockException | IllegalStateException failure) {
-            log.failed(failure);
-            throw failure;
-        }
+        return "One member will run tick " + log.attempt(job::runAgain) + " of job " + SafeText.quoted(name)
+                + " again.";
     }
 
     private ForcedRelease remove(String name, String grant) {
-        try {
-            Resource resource = holders(name)
-                    .filter(held -> held.resource().space() != Resource.Space.LOCK
-                            && held.grant().equals(grant))
-                    .map(HeldLock::resource)
-                    .findFirst()
-                    .orElse(Resource.lock(name));
-            return redlock.admin().forceRelease(resource, grant);
-        } catch (RedlockException | IllegalStateException | IllegalArgumentException failure) {
-            log.failed(failure);
-            throw failure;
-        }
+        Resource resource = holders(name)
+                .filter(held -> held.resource().space() != Resource.Space.LOCK
+                        && held.grant().equals(grant))
+                .map(HeldLock::resource)
+                .findFirst()
+                .orElse(Resource.lock(name));
+        return redlock.admin().forceRelease(resource, grant);
     }
 
     /**

@@ -23,7 +23,8 @@ public record ServiceReport(
         List<NamespaceReport> namespaces,
         Map<String, Integer> shares,
         List<String> missingPartitions,
-        List<String> routesOnFollower)
+        List<String> routesOnFollower,
+        List<PauseReport> pauses)
         implements EngineReport {
 
     /** The routes of all namespaces that do not work although this member leads. */
@@ -43,6 +44,10 @@ public record ServiceReport(
                 .toList();
     }
 
+    public List<Map<String, Object>> pausesAsMaps() {
+        return pauses.stream().map(PauseReport::asMap).toList();
+    }
+
     @Override
     public Map<String, Object> asMap() {
         Map<String, Object> map = new LinkedHashMap<>();
@@ -59,6 +64,9 @@ public record ServiceReport(
         if (!routesOnFollower.isEmpty()) {
             map.put("routesOnFollower", routesOnFollower);
         }
+        if (!pauses.isEmpty()) {
+            map.put("pauses", pausesAsMaps());
+        }
         map.put("namespaces", namespaces.stream().map(NamespaceReport::asMap).toList());
         return map;
     }
@@ -72,6 +80,7 @@ public record ServiceReport(
                 .append(shareOf(each))
                 .append('\n'));
         namespaces.forEach(namespace -> text.append("  ").append(namespace).append('\n'));
+        pauses.forEach(pause -> text.append("  ").append(pause).append('\n'));
         if (!missingPartitions.isEmpty()) {
             text.append("  MISSING PARTITIONS ").append(missingPartitions).append('\n');
         }

@@ -87,9 +87,29 @@ final class NamespaceStateMachineTest {
                 .anyMatch(run -> run.releases > 1);
     }
 
+    @Test
+    void anOldReadingOfThePausesBeginsNoTermAndEndsNone() {
+        SimulatedNamespace namespace = new SimulatedNamespace();
+        namespace.machine.start(BalancerCommand.COMPETE);
+        namespace.win();
+        namespace.stalePauses = true;
+        step(namespace);
+        assertThat(namespace.machine.isLeading()).isFalse();
+
+        namespace.stalePauses = false;
+        step(namespace);
+        namespace.stalePauses = true;
+        step(namespace);
+        assertThat(namespace.machine.isLeading()).isTrue();
+
+        namespace.lose();
+        step(namespace);
+        assertThat(namespace.machine.state()).isEqualTo(ElectionState.OBSERVING);
+    }
+
     private static void happen(SimulatedNamespace namespace, Random random) {
         NamespaceStateMachine machine = namespace.machine;
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(18)) {
             case 0 -> machine.start(BalancerCommand.COMPETE);
             case 1 -> rarely(random, machine::stop);
             case 2 -> machine.setDisabled(random.nextInt(4) == 0);
@@ -105,6 +125,8 @@ final class NamespaceStateMachineTest {
             case 12 -> rarely(random, namespace::endExchanges);
             case 13 -> namespace.forcedStop = namespace.exchanges > 0 && random.nextInt(4) == 0;
             case 14 -> namespace.pass(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 50 : 5_000)));
+            case 15 -> namespace.paused = random.nextInt(5) == 0;
+            case 16 -> namespace.stalePauses = random.nextInt(5) == 0;
             default -> step(namespace);
         }
     }
@@ -116,6 +138,7 @@ final class NamespaceStateMachineTest {
         assertThat(machine.isLeading()).isEqualTo(namespace.elected);
         if (machine.state().competes()) {
             assertThat(machine.isInUse() && !machine.isDisabled()).isTrue();
+            assertThat(namespace.paused).isFalse();
             assertThat(namespace.context).isIn(ElectionConditions.Context.STARTED, ElectionConditions.Context.CHANGING);
         }
         if (machine.state().leads()) {
@@ -126,6 +149,8 @@ final class NamespaceStateMachineTest {
 
     private static void assertLeadsAgainAndThenStops(SimulatedNamespace namespace) {
         namespace.context = ElectionConditions.Context.STARTED;
+        namespace.paused = false;
+        namespace.stalePauses = false;
         namespace.machine.setDisabled(false);
         namespace.machine.start(BalancerCommand.COMPETE);
         namespace.win();

@@ -24,6 +24,8 @@ class SimulatedNamespace implements StateMachinePort {
     boolean competing;
     boolean elected;
     boolean lease;
+    boolean paused;
+    boolean stalePauses;
     boolean inputClosed;
     int exchanges;
     boolean forcedStop;
@@ -91,6 +93,16 @@ class SimulatedNamespace implements StateMachinePort {
     @Override
     public boolean holdsLease() {
         return lease;
+    }
+
+    @Override
+    public boolean isPaused() {
+        return paused;
+    }
+
+    @Override
+    public boolean mayHaveMissedPause() {
+        return stalePauses;
     }
 
     @Override

@@ -1,20 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component;
+package io.camelredlock.component.internal.operate;
 
+import io.camelredlock.component.internal.leader.ClusterViews;
 import io.camelredlock.component.internal.leader.NamespaceElection;
 import io.camelredlock.component.internal.monitor.OperatorActionLog;
 import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.core.Resource;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lets an operator change this member's part in one election. Each action returns a sentence for the operator. */
-record NamespaceActions(NamespaceElection election, OperatorActionLog log) {
+public record NamespaceActions(NamespaceElection election, OperatorActionLog log) {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RESIGNED_FOR = Duration.ofSeconds(1);
     private static final String IF_IT_HANGS = " If that work hangs, send abandon.";
 
-    /** @throws IllegalStateException if this member does not lead */
-    String resign() {
+    /** Finds the namespace among those of a cluster service, if there is one. */
+    public static NamespaceActions of(Optional<ClusterViews> views, String name, OperatorActionLog log) {
+        Stream<String> known = views.stream().flatMap(found -> found.namespaces().stream());
+        return views.flatMap(found -> found.peek(name))
+                .map(election -> new NamespaceActions(election, log))
+                .orElseThrow(() -> new IllegalArgumentException("This member has no namespace " + SafeText.quoted(name)
+                        + ". It has " + known.map(SafeText::quoted).toList() + "."));
+    }
+
+    /** Refuses a name that no member can have. A JMX client may send null. */
+    static void checkName(@Nullable String name) {
+        if (name == null || name.isBlank() || name.getBytes(StandardCharsets.UTF_8).length > Resource.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "name must not be blank, or take over " + Resource.MAX_BYTES + " bytes of UTF-8.");
+        }
+    }
+
+    /** Refuses if this member does not lead. */
+    public String resign() {
         if (!resignIfLeading()) {
             Optional<String> work = election.waitsFor();
             if (work.isPresent()) {
@@ -27,8 +49,8 @@ record NamespaceActions(NamespaceElection election, OperatorActionLog log) {
                 + IF_IT_HANGS;
     }
 
-    /** @throws IllegalStateException if this member neither leads nor drains */
-    String abandon() {
+    /** Refuses if this member neither leads nor drains. */
+    public String abandon() {
         log.asked("abandon " + name());
         if (!election.abandonWork()) {
             throw refusalOfFollower();
@@ -44,23 +66,23 @@ record NamespaceActions(NamespaceElection election, OperatorActionLog log) {
                         .orElse(""));
     }
 
-    boolean resignIfLeading() {
+    public boolean resignIfLeading() {
         log.asked("resign as leader of " + name());
         boolean leads = election.isLeading();
-        election.resign(PAUSE);
+        election.resign(RESIGNED_FOR);
         return leads;
     }
 
-    String disable() {
+    public String disable() {
         log.asked("disable " + name());
         election.setDisabled(true);
         return "This member does not compete for " + name() + " until you enable it or restart the member.";
     }
 
-    String enable() {
+    public String enable() {
         log.asked("enable " + name());
         election.setDisabled(false);
-        return "This member competes for " + name() + " again.";
+        return "This member competes for " + name() + (election.isPaused() ? " once its pause has ended." : " again.");
     }
 
     private String name() {

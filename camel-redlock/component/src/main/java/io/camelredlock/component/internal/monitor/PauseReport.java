@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.monitor;
+
+import io.camelredlock.core.Pause;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A pause, as operators see it. */
+public record PauseReport(Pause pause) {
+
+    public Map<String, Object> asMap() {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("name", pause.name());
+        map.put("reason", pause.reason());
+        map.put("by", pause.by());
+        map.put("since", pause.since().toString());
+        map.put("until", pause.until().map(Instant::toString).orElse(""));
+        return map;
+    }
+
+    @Override
+    public String toString() {
+        return "An operator (" + SafeText.line(pause.by()) + ") has paused " + SafeText.quoted(pause.name()) + " from "
+                + pause.since() + " until "
+                + pause.until().map(Instant::toString).orElse("it is resumed") + ": " + SafeText.quoted(pause.reason());
+    }
+}

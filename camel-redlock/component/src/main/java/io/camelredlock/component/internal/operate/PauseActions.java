@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.operate;
+
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.leader.ClusterViews;
+import io.camelredlock.component.internal.monitor.OperatorActionLog;
+import io.camelredlock.component.internal.monitor.PauseReport;
+import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.component.internal.options.Durations;
+import io.camelredlock.core.Membership;
+import io.camelredlock.core.Pause;
+import io.camelredlock.core.Pauses;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.recipes.JobStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An operator's requests about the pause of a namespace or job. They wait for Redis. */
+public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActionLog log) {
+
+    /** Returns a sentence for the operator. */
+    public String pause(String name, String reason, @Nullable String duration) {
+        Duration length = duration == null || duration.isBlank() ? null : parse(duration);
+        Pauses.check(name, reason, length);
+        requireKnown(name);
+        log.asked("pause " + SafeText.quoted(name) + " on all members");
+        Pause pause = log.attempt(() -> pauses().pause(name, reason, log.caller(), length));
+        return "The members pause " + SafeText.quoted(name) + " until "
+                + pause.until().map(Instant::toString).orElse("you resume it")
+                + ". Running work finishes first, so ask pauseStatus until its state is paused.";
+    }
+
+    /** Options read a bare number as milliseconds, but an operator who sends 3600 means an hour. */
+    private static Duration parse(String duration) {
+        String refusal =
+                "duration must be a number with a unit, such as 90m or 2h, but is " + SafeText.quoted(duration) + ".";
+        if (duration.chars().noneMatch(Character::isLetter)) {
+            throw new IllegalArgumentException(refusal);
+        }
+        try {
+            return Durations.parse("duration", duration);
+        } catch (IllegalArgumentException unreadable) {
+            throw new IllegalArgumentException(refusal, unreadable);
+        }
+    }
+
+    /** Returns a sentence for the operator. */
+    public String resume(String name) {
+        requireKnown(name);
+        log.asked("resume " + SafeText.quoted(name) + " on all members");
+        boolean wasPaused = log.attempt(() -> pauses().resume(name));
+        return SafeText.quoted(name) + (wasPaused ? " is resumed." : " was not paused.");
+    }
+
+    public Map<String, Object> status(String name) {
+        requireKnown(name);
+        RedisReplies.await(pauses().refresh(Duration.ZERO));
+        List<Pause> all = pauses().all();
+        Map<String, Object> status = new LinkedHashMap<>();
+        status.put("name", name);
+        status.put("state", "active");
+        all.stream().filter(pause -> pause.name().equals(name)).findAny().ifPresent(pause -> {
+            Map<String, String> waitsFor = waitsFor(name, PauseReceipt.digestOf(all));
+            status.put("state", waitsFor.isEmpty() ? "paused" : "pausing");
+            status.putAll(new PauseReport(pause).asMap());
+            status.put("waitsFor", waitsFor);
+        });
+        return status;
+    }
+
+    /** Reads the holders after the receipts, because a run that begins after its member's receipt had its lock before. */
+    private Map<String, String> waitsFor(String name, String digest) {
+        Membership cluster = engine.redlock().membership();
+        Set<String> members = new HashSet<>(RedisReplies.await(cluster.read()));
+        members.add(engine.memberId()); // if Redis refuses all entries, the empty lists must not pass for consent
+        Set<String> receipts =
+                RedisReplies.await(cluster.group(PauseReceipt.GROUP).read());
+        Map<String, String> waitsFor = PauseReceipt.waitsFor(name, digest, members, PauseReceipt.parseAll(receipts));
+        for (Resource lease : leasesOf(name)) {
+            engine.redlock()
+                    .admin()
+                    .holder(lease)
+                    .ifPresent(held -> waitsFor.put(held.memberId(), PauseReceipt.WORKING));
+            if (pauses().mayHaveForgottenHolder(lease)) {
+                waitsFor.put("redis", "takeoverWait");
+            }
+        }
+        return waitsFor;
+    }
+
+    /** An ordinary lock may have the name of a namespace, and does not pause. A name that this member lacks may be of either kind. */
+    private List<Resource> leasesOf(String name) {
+        if (isNamespace(name) == isJob(name)) {
+            return List.of(Resource.leadership(name), Resource.lock(name));
+        }
+        return List.of(isJob(name) ? Resource.lock(name) : Resource.leadership(name));
+    }
+
+    /** A name that was once paused stays known, so that an operator can resume it after its route has been removed. */
+    private void requireKnown(String name) {
+        NamespaceActions.checkName(name);
+        if (isNamespace(name) || isJob(name)) {
+            return;
+        }
+        RedisReplies.await(pauses().refresh(Duration.ZERO));
+        if (pauses().latest(name).isEmpty()) {
+            Stream<String> known = Stream.concat(
+                    views.namespaces().stream(),
+                    engine.jobs().statuses().stream().map(JobStatus::name));
+            throw new IllegalArgumentException(
+                    "This member has no namespace or job with the name " + SafeText.quoted(name) + ". It has "
+                            + known.distinct().map(SafeText::quoted).toList() + ".");
+        }
+    }
+
+    private boolean isNamespace(String name) {
+        return views.peek(name).isPresent();
+    }
+
+    private boolean isJob(String name) {
+        return engine.jobs().find(name).isPresent();
+    }
+
+    private Pauses pauses() {
+        return engine.redlock().pauses();
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.operate;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/** Waits for Redis on the thread of an operator's request. */
+final class RedisReplies {
+
+    private RedisReplies() {}
+
+    /** The engine ends each request after {@code nodeTimeout}. Its exception is thrown as it is, because its type decides the HTTP status. */
+    static <T> T await(CompletionStage<T> reply) {
+        try {
+            return reply.toCompletableFuture().join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+    }
+}

@@ -1,0 +1,8 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What an operator does to namespaces and jobs: on this member, and with {@code clusterActions} on all. Start at {@code ClusterActions}.
+ */
+@NullMarked
+package io.camelredlock.component.internal.operate;
+
+import org.jspecify.annotations.NullMarked;
