@@ -357,3 +357,48 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="RedlockMarkUnwritten",alertstate="firing",severity="warning",service="redlock",name="orders"}', value: 1}
           - {labels: 'ALERTS{alertname="RedlockMarkUnwritten",alertstate="firing",severity="warning",namespace="production",service="shop",exported_service="redlock",name="orders"}', value: 1}
+
+  - name: a pause raises no alert, and excuses nothing after its end or in another Kubernetes namespace
+    interval: 1m
+    input_series:
+      - {series: 'redlock_leader{instance="a",job="shop",service="redlock",namespace="inbox"}', values: 1x4 0x40}
+      - {series: 'redlock_leader{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",exported_namespace="inbox"}', values: 1x4 0x40}
+      - {series: 'redlock_leader_paused{instance="a",job="shop",service="redlock",namespace="inbox"}', values: 0x4 1x24 0x15}
+      - {series: 'redlock_leader_paused{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",exported_namespace="inbox"}', values: 0x4 1x24 0x15}
+      - {series: 'redlock_transitions_total{instance="a",job="shop",service="redlock",namespace="inbox"}', values: 1x4 2x40}
+      - {series: 'redlock_transitions_total{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",exported_namespace="inbox"}', values: 1x4 2x40}
+      - {series: 'redlock_tick_paused{instance="a",job="shop",service="redlock",name="report"}', values: 0x4 1x24 0x15}
+      - {series: 'redlock_tick_paused{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",name="report"}', values: 0x4 1x24 0x15}
+      - {series: 'redlock_tick_due_seconds{instance="a",job="shop",service="redlock",name="report"}', values: 60+60x45}
+      - {series: 'redlock_tick_due_seconds{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",name="report"}', values: 60+60x45}
+      - {series: 'redlock_leader_paused{instance="s",job="shop",namespace="staging",service="shop",exported_service="redlock",exported_namespace="inbox"}', values: 1x45}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[30m])', eval_time: 30m, exp_samples: []}
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 32m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="RedlockNobodyLeads",alertstate="firing",severity="critical",service="redlock",namespace="inbox"}', value: 1}
+          - {labels: 'ALERTS{alertname="RedlockNobodyLeads",alertstate="firing",severity="critical",namespace="production",exported_service="redlock",exported_namespace="inbox"}', value: 1}
+
+  - name: a pause is forgotten, outlasts a deployment with a gap, and is resumed at last
+    interval: 5m
+    input_series:
+      - {series: 'redlock_leader_paused{instance="a",job="shop",service="redlock",namespace="inbox"}', values: 0x3 1x95 stale}
+      - {series: 'redlock_leader_paused{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",exported_namespace="inbox"}', values: 0x3 1x95 stale}
+      - {series: 'redlock_leader_paused{instance="b",job="shop",service="redlock",namespace="inbox"}', values: _x101 1x193 0x3}
+      - {series: 'redlock_leader_paused{instance="b",job="shop-blue",namespace="production",service="shop-blue",exported_service="redlock",exported_namespace="inbox"}', values: _x101 1x193 0x3}
+      - {series: 'redlock_tick_paused{instance="a",job="shop",service="redlock",name="report"}', values: 0x3 1x95 stale}
+      - {series: 'redlock_tick_paused{instance="a",job="shop",namespace="production",service="shop",exported_service="redlock",name="report"}', values: 0x3 1x95 stale}
+      - {series: 'redlock_tick_paused{instance="b",job="shop",service="redlock",name="report"}', values: _x101 1x193 0x3}
+      - {series: 'redlock_tick_paused{instance="b",job="shop-blue",namespace="production",service="shop-blue",exported_service="redlock",name="report"}', values: _x101 1x193 0x3}
+    alert_rule_test:
+      - {alertname: RedlockPausedLong, eval_time: 24h19m, exp_alerts: []}
+      - {alertname: RedlockPausedLong, eval_time: 24h36m, exp_alerts: []}
+    promql_expr_test:
+      - expr: ALERTS{alertname="RedlockPausedLong"}
+        eval_time: 24h21m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="RedlockPausedLong",alertstate="firing",severity="warning",service="redlock",namespace="inbox"}', value: 1}
+          - {labels: 'ALERTS{alertname="RedlockPausedLong",alertstate="firing",severity="warning",namespace="production",exported_service="redlock",exported_namespace="inbox"}', value: 1}
+          - {labels: 'ALERTS{alertname="RedlockPausedLong",alertstate="firing",severity="warning",service="redlock",name="report"}', value: 1}
+          - {labels: 'ALERTS{alertname="RedlockPausedLong",alertstate="firing",severity="warning",namespace="production",exported_service="redlock",name="report"}', value: 1}

@@ -39,15 +39,30 @@ groups:
       - alert: RedlockNobodyLeads
         expr: >-
           max by (namespace, exported_namespace, service) (redlock_leader{exported_service=""}) == 0
+          unless max by (namespace, exported_namespace, service) (redlock_leader_paused{exported_service=""}) == 1
           or max by (namespace, exported_namespace, exported_service) (redlock_leader{exported_service!=""}) == 0
+          unless max by (namespace, exported_namespace, exported_service) (redlock_leader_paused{exported_service!=""}) == 1
         for: 1m
         labels:
           severity: critical
         annotations:
           summary: "Nobody leads {{ or $labels.exported_namespace $labels.namespace }}"
           description: No member has led for a minute; the work of this namespace stands still.
+      - alert: RedlockPausedLong
+        # A member that has gone counts for 15 minutes, so that a deployment does not start the day anew.
+        expr: >-
+          max by (namespace, exported_namespace, service) (last_over_time(redlock_leader_paused{exported_service=""}[15m])) == 1
+          or max by (namespace, exported_namespace, exported_service) (last_over_time(redlock_leader_paused{exported_service!=""}[15m])) == 1
+          or max by (namespace, service, name) (last_over_time(redlock_tick_paused{exported_service=""}[15m])) == 1
+          or max by (namespace, exported_service, name) (last_over_time(redlock_tick_paused{exported_service!=""}[15m])) == 1
+        for: 1d
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.name $labels.exported_namespace $labels.namespace }} has been paused for a day"
+          description: The health check redlock says who paused it, and why. Resume it, or silence this alert.
       - alert: RedlockLeaderIdle
-        # Members that resign when idle take turns, so the rule joins them and bridges the pauses between their terms.
+        # Members that resign when idle take turns, so the rule joins them and bridges the gaps between their terms.
         # A healthy route is idle for a second after each gain, which is too short to fire.
         expr: >-
           max by (namespace, exported_namespace, service) (max_over_time(redlock_leader_idle_routes{exported_service=""}[2m])) > 0
@@ -59,7 +74,7 @@ groups:
           summary: "The leader of {{ or $labels.exported_namespace $labels.namespace }} has routes that do not work"
           description: No member runs these routes. The leader's health check redlock names them, and its log says why a consumer failed to start.
       - alert: RedlockRouteFailing
-        # Failing members may take turns, so the rule joins them and bridges the pauses between their terms.
+        # Failing members may take turns, so the rule joins them and bridges the gaps between their terms.
         expr: >-
           max by (namespace, exported_namespace, service) (max_over_time(redlock_leader_failing_routes{exported_service=""}[2m])) > 0
           or max by (namespace, exported_namespace, exported_service) (max_over_time(redlock_leader_failing_routes{exported_service!=""}[2m])) > 0

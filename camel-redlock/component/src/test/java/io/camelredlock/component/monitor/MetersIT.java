@@ -58,6 +58,7 @@ final class MetersIT {
         a = TestMember.of(nodes, "a").withShortTtl();
         a.context.getRegistry().bind("meters", registry);
         a.service.setBalance(true);
+        a.service.setClusterActions(true);
         a.start();
     }
 
