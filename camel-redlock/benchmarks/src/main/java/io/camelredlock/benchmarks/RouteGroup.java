@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /** A leader and a follower of one cluster service, each a {@link RouteMember}. Not safe for use by several threads. */
@@ -106,6 +107,24 @@ final class RouteGroup implements AutoCloseable {
         members.get(0).ask("resign 0");
         measureMoves(1, gaps);
         members.add(members.remove(0));
+    }
+
+    /** Pauses and resumes the route through the follower, and adds the times until it is paused and until it works. */
+    void measurePause(Samples untilPaused, Samples untilWorking) throws InterruptedException {
+        long ordered = System.nanoTime();
+        untilPaused.add(newest().ask("pause 0") - ordered);
+        Thread.sleep(ThreadLocalRandom.current().nextInt(500, 750)); // meets the members' timers at any point
+        members.forEach(member -> member.ask("forget"));
+        long resumed = System.nanoTime();
+        newest().ask("resume 0");
+        while (members.get(0).ask("first 0") == 0) {
+            if (System.nanoTime() - resumed > PATIENCE.toNanos()) {
+                throw new IllegalStateException("the route of " + name + " did not resume");
+            }
+            Thread.sleep(200);
+            members.add(members.remove(0)); // either member may win
+        }
+        untilWorking.add(members.get(0).ask("first 0") - resumed);
     }
 
     /** Lets the follower resign from what has moved to it. A ttl later it gets as many routes again. */

@@ -26,6 +26,7 @@ public final class RouteMember {
     public enum Service {
         REDLOCK,
         REDLOCK_BALANCED,
+        REDLOCK_CLUSTER_ACTIONS,
         REDLOCK_FAILOVER_PRESET,
         /** Its address is the name of a group of {@link KubernetesPods}. */
         KUBERNETES,
@@ -56,7 +57,9 @@ public final class RouteMember {
         switch (order[0]) {
             case "start" -> start(Service.valueOf(order[1]), Integer.parseInt(order[2]), order[3]);
             case "stop" -> context.stop();
-            case "resign" -> new RedlockAdmin(context, null, "a benchmark").resign("job" + order[1]);
+            case "resign" -> admin().resign("job" + order[1]);
+            case "pause" -> pause("job" + order[1]);
+            case "resume" -> admin().resume("job" + order[1]);
             case "forget" -> IntStream.range(0, first.length()).forEach(route -> first.set(route, 0));
             case "first" -> {
                 return first.get(Integer.parseInt(order[1]));
@@ -67,6 +70,18 @@ public final class RouteMember {
             default -> throw new IllegalArgumentException("unknown order " + order[0]);
         }
         return System.nanoTime();
+    }
+
+    private RedlockAdmin admin() {
+        return new RedlockAdmin(context, null, "a benchmark");
+    }
+
+    /** Returns when the work has stopped on all members. */
+    private void pause(String namespace) throws InterruptedException {
+        admin().pause(namespace, "a measurement", "1m");
+        while ("pausing".equals(admin().pauseStatus(namespace).get("state"))) {
+            Thread.sleep(10);
+        }
     }
 
     private void start(Service service, int routes, String address) throws Exception {
@@ -87,12 +102,15 @@ public final class RouteMember {
 
     public static CamelClusterService create(Service service, String address) {
         return switch (service) {
-            case REDLOCK, REDLOCK_BALANCED, REDLOCK_FAILOVER_PRESET -> {
+            case REDLOCK, REDLOCK_CLUSTER_ACTIONS, REDLOCK_BALANCED, REDLOCK_FAILOVER_PRESET -> {
                 RedlockClusterService redlock = new RedlockClusterService();
                 redlock.setNodes(address);
                 redlock.setBalance(service == Service.REDLOCK_BALANCED);
                 if (service == Service.REDLOCK_FAILOVER_PRESET) {
                     redlock.setPreset("failover");
+                }
+                if (service == Service.REDLOCK_CLUSTER_ACTIONS) {
+                    redlock.setClusterActions(true);
                 }
                 yield redlock;
             }
