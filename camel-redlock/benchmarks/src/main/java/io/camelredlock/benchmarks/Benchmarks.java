@@ -34,6 +34,7 @@ public final class Benchmarks {
             "ManyWaiters",
             "EventCosts",
             "IdleCost",
+            "Regressions",
             "RedisCost",
             "Spreading",
             "SpreadingAfterWait",

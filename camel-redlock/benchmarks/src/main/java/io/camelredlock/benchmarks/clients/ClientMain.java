@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks.clients;
 
+import org.apache.camel.builder.RouteBuilder;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
@@ -77,7 +78,10 @@ final class ClientMain implements ElectionListener {
             case "disconnect" -> client().close();
             case "hold" -> hold(Integer.parseInt(order[1]));
             case "names" -> lockNewNames(Integer.parseInt(order[1]), Integer.parseInt(order[2]));
-            case "join" -> join(order[1]);
+            case "join" -> join(order[1], order.length > 2 ? Integer.parseInt(order[2]) : 0);
+            case "contend" -> {
+                return contend(millis(order[1]));
+            }
             case "unlock", "stop" -> giveUp.run();
             case "start" -> {
                 return campaign(order[1]);
@@ -139,15 +143,32 @@ final class ClientMain implements ElectionListener {
         }
     }
 
-    /** Connects as an application does, with a cluster service. */
-    private void join(String addresses) throws Exception {
+    /** Connects as an application does, with a cluster service, and leads so many namespaces with one idle poller each. */
+    private void join(String addresses, int namespaces) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(addresses);
         DefaultCamelContext context = new DefaultCamelContext();
         context.disableJMX();
         context.addService(service);
+        RouteBuilder.addRoutes(context, routes -> {
+            for (int i = 0; i < namespaces; i++) {
+                routes.from("master:idle-" + i + ":scheduler:idle?delay=" + (Duration.ofHours(1).toMillis() + i)).stop();
+            }
+        });
         context.start();
         client = new Engine(kind, service.redlock());
+        while (!service.getNamespaces().stream().allMatch(service::isLeader)) {
+            Thread.sleep(QUIET.toMillis());
+        }
+    }
+
+    /** Takes and releases a lock that other processes want too, and returns how often. */
+    private long contend(Duration time) throws InterruptedException {
+        long holds = 0;
+        for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() - end < 0; holds++) {
+            client().lock(kind).run();
+        }
+        return holds;
     }
 
     private long campaign(String namespace) {
