@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import java.util.stream.DoubleStream;
 
 /**
  * Compares today's jars with the baseline where a new feature easily adds a cost: a leader of idle namespaces, a lock that two
@@ -55,7 +54,10 @@ final class Regressions {
             TimeUnit.SECONDS.sleep(seconds);
             List<Duration> before = leaders.stream().map(ClientProcess::cpuTime).toList();
             TimeUnit.SECONDS.sleep(seconds);
-            compare("% of a core, " + namespaces + " idle namespaces", 1, i -> leaders.get(i).cpuTime().minus(before.get(i)).toMillis() / 10.0 / seconds);
+            compare(
+                    "% of a core, " + namespaces + " idle namespaces",
+                    1,
+                    i -> leaders.get(i).cpuTime().minus(before.get(i)).toMillis() / 10.0 / seconds);
             leaders.forEach(ClientProcess::close);
         }
     }
@@ -79,7 +81,10 @@ final class Regressions {
     private void callers() throws IOException {
         try (RedisNodes nodes = RedisNodes.start(3)) {
             List<ClientProcess> clients = warm(nodes);
-            compare("locks a second, 32 callers", scale.pick(2, 21), i -> clients.get(i).race(32, LAP).pairsPerSecond());
+            compare(
+                    "locks a second, 32 callers",
+                    scale.pick(2, 21),
+                    i -> clients.get(i).race(32, LAP).pairsPerSecond());
             clients.forEach(ClientProcess::close);
         }
     }
@@ -100,8 +105,13 @@ final class Regressions {
 
     /** The engines take turns. The last one is the baseline, if there is one. */
     private void compare(String figure, int turns, IntToDoubleFunction ofEngine) {
-        List<double[]> laps = IntStream.range(0, turns).mapToObj(turn -> IntStream.range(0, names.size()).mapToDouble(ofEngine).toArray()).toList();
-        Row row = new Row().with("figure", figure).with("today", Runner.median(laps.stream().mapToDouble(lap -> lap[0])));
+        List<double[]> laps = IntStream.range(0, turns)
+                .mapToObj(turn ->
+                        IntStream.range(0, names.size()).mapToDouble(ofEngine).toArray())
+                .toList();
+        Row row = new Row()
+                .with("figure", figure)
+                .with("today", Runner.median(laps.stream().mapToDouble(lap -> lap[0])));
         if (names.size() > 1) {
             row.with("baseline", Runner.median(laps.stream().mapToDouble(lap -> lap[1])))
                     .with("times", Runner.median(laps.stream().mapToDouble(lap -> lap[0] / lap[1])));

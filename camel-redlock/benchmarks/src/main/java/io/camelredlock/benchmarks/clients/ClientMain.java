@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks.clients;
 
-import org.apache.camel.builder.RouteBuilder;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
@@ -26,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +152,9 @@ final class ClientMain implements ElectionListener {
         context.addService(service);
         RouteBuilder.addRoutes(context, routes -> {
             for (int i = 0; i < namespaces; i++) {
-                routes.from("master:idle-" + i + ":scheduler:idle?delay=" + (Duration.ofHours(1).toMillis() + i)).stop();
+                routes.from("master:idle-" + i + ":scheduler:idle?delay="
+                                + (Duration.ofHours(1).toMillis() + i))
+                        .stop();
             }
         });
         context.start();

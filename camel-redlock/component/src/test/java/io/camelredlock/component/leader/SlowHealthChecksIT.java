@@ -5,6 +5,7 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,12 +28,44 @@ final class SlowHealthChecksIT extends LeavingLeader {
 
     @Test
     void aHandOverDoesNotQueueBehindThem() throws Exception {
+        lead(SOURCES, () -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(400)));
+        await().atMost(PATIENCE).until(() -> checks.get() >= SOURCES / 2);
+
+        int before = checks.get();
+        end("disable");
+        awaitEndOfLease();
+
+        assertThat(checks.get() - before).as("checks during the hand-over").isLessThan(SOURCES * 3 / 2);
+    }
+
+    @Tag("lengthy")
+    @Test
+    void hungOnesTakeALimitedNumberOfThreads() throws Exception {
+        lead(3 * SOURCES, () -> hang());
+
+        await().during(Duration.ofSeconds(4)).atMost(PATIENCE).until(() -> checks.get() == 32);
+    }
+
+    @Tag("lengthy")
+    @Test
+    void aFewHungOnesLeaveTheOthersRunning() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        lead(SOURCES, () -> {
+            if (calls.incrementAndGet() <= 6) {
+                hang();
+            }
+        });
+
+        await().atMost(PATIENCE).until(() -> checks.get() > 3 * SOURCES);
+    }
+
+    private void lead(int sources, Runnable check) throws Exception {
         a.service.setResignWhenFailing(30_000); // The leader then calls each check once a second.
         start(r -> {
             r.from("direct:orders")
                     .routePolicy(ClusteredRoutePolicy.forNamespace("orders"))
                     .log("works");
-            for (int i = 0; i < SOURCES; i++) {
+            for (int i = 0; i < sources; i++) {
                 r.from("direct:source" + i)
                         .routePolicy(ClusteredRoutePolicy.forNamespace("source" + i))
                         .log("works");
@@ -45,28 +78,23 @@ final class SlowHealthChecksIT extends LeavingLeader {
                             .getRouteController()
                             .getRouteStatus(route.getRouteId())
                             .isStarted());
-            ((DefaultConsumer) route.getConsumer()).setHealthCheck(new SlowCheck());
+            ((DefaultConsumer) route.getConsumer()).setHealthCheck(new SlowCheck(check));
         }
-        await().atMost(PATIENCE).until(() -> checks.get() >= SOURCES / 2);
-
-        int before = checks.get();
-        end("disable");
-        awaitEndOfLease();
-
-        assertThat(checks.get() - before).as("checks during the hand-over").isLessThan(SOURCES * 3 / 2);
     }
 
     private final class SlowCheck extends AbstractHealthCheck {
+        private final Runnable check;
 
-        SlowCheck() {
+        SlowCheck(Runnable check) {
             super("source");
+            this.check = check;
             setCamelContext(a.context);
         }
 
         @Override
         protected void doCall(HealthCheckResultBuilder builder, Map<String, Object> options) {
             checks.incrementAndGet();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(400));
+            check.run();
             builder.up();
         }
     }

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.camel;
 
 import java.lang.reflect.Field;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reaches state for which Camel or Spring has no getter or setter. List each field in {@code reflect-config.json}, for native images.
+ * Reaches state for which Camel or Spring has no getter or setter. List each field in src-docs/internals/hooks.md, and
+ * in {@code reflect-config.json} for native images.
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
@@ -23,6 +25,14 @@ public final class PrivateFields {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateFields.class);
 
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
+    /** A leader reads several fields of each route twice a second, and a search copies all fields of each class. */
+    private static final ClassValue<Map<String, Field>> FOUND = new ClassValue<>() {
+        @Override
+        protected Map<String, Field> computeValue(Class<?> owner) {
+            return new ConcurrentHashMap<>();
+        }
+    };
 
     private PrivateFields() {}
 
@@ -74,12 +84,17 @@ public final class PrivateFields {
     }
 
     private static Field find(Class<?> owner, String name, Class<?> expected) throws NoSuchFieldException {
+        Field known = FOUND.get(owner).get(name);
+        if (known != null && expected.isAssignableFrom(known.getType())) {
+            return known;
+        }
         Field found = Stream.<Class<?>>iterate(owner, Objects::nonNull, Class::getSuperclass)
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
                 .filter(field -> field.getName().equals(name) && expected.isAssignableFrom(field.getType()))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchFieldException(expected.getSimpleName() + " " + name));
         found.setAccessible(true);
+        FOUND.get(owner).put(name, found);
         return found;
     }
 

@@ -27,6 +27,9 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
     private final Map<Route, List<String>> namespaces = new LinkedHashMap<>();
     private final Map<String, Set<Route>> routes = new HashMap<>();
 
+    /** The results of {@link #under} since the routes last changed. The watches of a leader ask several times a second. */
+    private Map<String, List<Route>> answers = new HashMap<>();
+
     /**
      * The watches that all drains of a stopping context share: on the routes without a namespace, and on all routes.
      * Both are created on demand, and discarded when the routes change.
@@ -59,6 +62,7 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
 
     @Override
     public synchronized void onRoutesRemove(Collection<Route> removed) {
+        answers = new HashMap<>();
         unclustered = null;
         everything = null;
         for (Route route : removed) {
@@ -77,10 +81,12 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
      * leadership may be kept too long, but never released too early.
      */
     public synchronized List<Route> under(String namespace) {
-        return Stream.of(namespace, RouteNamespaces.UNREADABLE)
-                .flatMap(name -> routes.getOrDefault(name, Set.of()).stream())
-                .distinct()
-                .toList();
+        return answers.computeIfAbsent(
+                namespace,
+                first -> Stream.of(namespace, RouteNamespaces.UNREADABLE)
+                        .flatMap(name -> routes.getOrDefault(name, Set.of()).stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the {@code master:} routes of the namespace. */

@@ -40,6 +40,7 @@ public final class CamelEngine {
     private static final int CALLBACK_THREADS = 4;
     private static final int LISTENER_THREADS = 32;
     private static final int PROBE_THREADS = 4;
+    private static final int MOST_WATCH_THREADS = 32;
     private static final Duration STALL = Duration.ofSeconds(1);
 
     private final ExecutorServiceManager threads;
@@ -67,7 +68,7 @@ public final class CamelEngine {
         pools.addAll(List.of(timers, callbacks));
         listeners = executor(owner, "RedlockListeners", LISTENER_THREADS, LISTENER_THREADS);
         events = executor(owner, "RedlockEvents", 1, 1);
-        watches = executor(owner, "RedlockWatches", PROBE_THREADS, Integer.MAX_VALUE);
+        watches = executor(owner, "RedlockWatches", PROBE_THREADS, MOST_WATCH_THREADS);
         routes = executor(owner, "RedlockRoutes", ROUTE_THREADS, Integer.MAX_VALUE);
         probes = executor(owner, "RedlockProbes", PROBE_THREADS, Integer.MAX_VALUE);
         try {
@@ -177,7 +178,7 @@ public final class CamelEngine {
         }
     }
 
-    /** Like {@link #probe}, for a task that recurs and may be slow each time. No drain queues behind such tasks. */
+    /** Like {@link #probe}, for a task that recurs and may be slow each time. No drain queues behind such tasks, so their threads can have a limit. */
     public void watch(Runnable task) {
         try {
             watches.execute(task);
