@@ -73,6 +73,9 @@ public final class ConsumerTable {
             "google.pubsub",
             "pulsar");
 
+    /** The default schemes of the queues in this JVM, for a target whose endpoint does not exist yet. */
+    static final Set<String> SCHEMES_IN_MEMORY = Set.of("seda", "stub", "disruptor", "disruptor-vm");
+
     private static final Pattern NO_QUEUE = Pattern.compile("[^:]+:(//)?(topic|temp[\\w-]*):.*");
     private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,14}");
     private static final String BAD_INPUT = ", and handle bad input with an onException for its own exception";
@@ -107,6 +110,12 @@ public final class ConsumerTable {
         return EndpointInspector.kindsOf(endpoint).stream().anyMatch(QUEUES::contains)
                 || (EndpointInspector.isOf(endpoint, "kafka")
                         && profileOf(endpoint).loss().isPresent());
+    }
+
+    /** Whether the consumer is known to finish its work at a stop. Behind {@code master:} it cannot be asked before its term. */
+    static boolean isSuspendable(Endpoint endpoint) {
+        return EndpointInspector.sourceOf(endpoint) instanceof ScheduledPollEndpoint
+                || EndpointInspector.isOf(endpoint, "timer", "direct", "seda", "jms", "kafka");
     }
 
     private static void jms(Row row) {

@@ -12,7 +12,6 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.model.OnCompletionDefinition;
 import org.apache.camel.model.ToDefinition;
-import org.apache.camel.support.ScheduledPollEndpoint;
 import org.apache.camel.util.StringHelper;
 
 /**
@@ -20,8 +19,6 @@ import org.apache.camel.util.StringHelper;
  * calls, and the queues that are awaited. It cannot see what a bean sends, nor a target whose component the route computes.
  */
 public final class UnawaitedWork {
-
-    private static final List<String> QUEUES = List.of("seda", "stub", "disruptor", "disruptor-vm");
 
     private final CamelContext context;
     private final Route source;
@@ -69,19 +66,13 @@ public final class UnawaitedWork {
         return step.is("resequence");
     }
 
-    /** A drain asks only the steps of the routes that it stops. */
+    /** A drain asks only the steps of the routes that it stops. It may miss the tap of a consumer that cannot be suspended. */
     private boolean isDrained(OutlineStep step, RouteOutline outline) {
         return isInNamespace(outline.route())
                 && RouteNamespaces.stopsWithLeadership(outline.route())
                 && outline.root().nested().anyMatch(step::equals)
-                && (!step.is("wireTap") || isSuspendable(outline.route()));
-    }
-
-    /** Any other consumer may stop at once, and the drain then misses the tap. It does not exist before the start, so we cannot ask it. */
-    private static boolean isSuspendable(Route route) {
-        Endpoint from = EndpointInspector.sourceOf(route.getEndpoint());
-        return from instanceof ScheduledPollEndpoint
-                || EndpointInspector.isOf(from, "timer", "direct", "seda", "jms", "kafka");
+                && (!step.is("wireTap")
+                        || ConsumerTable.isSuspendable(outline.route().getEndpoint()));
     }
 
     private boolean isQueue(OutlineStep.Target target) {
@@ -92,7 +83,7 @@ public final class UnawaitedWork {
         String scheme = StringHelper.before(target.uri(), ":", "");
         Component known = context.hasComponent(scheme);
         String kind = known == null ? null : known.getDefaultName();
-        return QUEUES.contains(kind == null ? scheme : kind);
+        return ConsumerTable.SCHEMES_IN_MEMORY.contains(kind == null ? scheme : kind);
     }
 
     private boolean leavesThrough(OutlineStep step, OutlineStep.Target queue) {
