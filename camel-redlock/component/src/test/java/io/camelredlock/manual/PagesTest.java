@@ -114,7 +114,7 @@ final class PagesTest {
 
     @Test
     void contributorsFindEveryPackage() {
-        String page = ManualPage.of("src-docs/internals/contributing.md").text();
+        String page = ManualPage.of("src-docs/internals/architecture.md").text();
 
         for (String module : List.of("core", "jedis", "component", "testkit")) {
             String row = page.lines()
