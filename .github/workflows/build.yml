@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        run: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["full", "soak"]' || '["gate"]') }}
+        run: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["full", "soak", "newest-camel"]' || '["gate"]') }}
     # .ci/run expects root on Debian. Its own Docker engine needs the privileges, and the init process reaps killed servers.
     container:
       image: debian:12
@@ -62,7 +62,7 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - name: Run all stages, or this week's quarter of the soaks
+      - name: Run all stages, this week's quarter of the soaks, or the contract tests on the newest Camel
         if: matrix.run != 'gate'
         env:
           RUN: ${{ matrix.run }}
@@ -73,7 +73,7 @@ jobs:
           export PATH="$JAVA_HOME/bin:$PATH"
           SEED=${GIVEN_SEED:-$(($(date +%s) / 604800))} # the number of the week
           export SEED
-          if [ "$RUN" = full ]; then .ci/run full; else .ci/run soak $((SEED % 4 + 1))/4; fi
+          if [ "$RUN" = soak ]; then .ci/run soak $((SEED % 4 + 1))/4; else .ci/run "$RUN"; fi
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v6

@@ -407,6 +407,8 @@
         <camel.version>4.14.0</camel.version>
         <!-- The one that this Camel was built with. -->
         <spring-boot.version>3.5.4</spring-boot.version>
+        <spring-orm.version>6.2.9</spring-orm.version>
+        <it.forks>3</it.forks>
         <compatibility.skip>false</compatibility.skip>
         <it.test>*IT,*Test</it.test>
         <excludedGroups>after-camel-4.14</excludedGroups>
@@ -485,7 +487,7 @@
         <dependency>
           <groupId>org.springframework</groupId>
           <artifactId>spring-orm</artifactId>
-          <version>6.2.9</version>
+          <version>${spring-orm.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -586,11 +588,13 @@
         <camel.elsewhere>4.18.0</camel.elsewhere>
         <!-- With the Jedis and the Micrometer that its BOM names. -->
         <spring-boot.version>4.1.3</spring-boot.version>
+        <spring-orm.version>7.0.11</spring-orm.version>
         <jedis.version>7.4.1</jedis.version>
         <micrometer.version>1.17.3</micrometer.version>
         <kafka.version>4.3.2</kafka.version>
         <!-- The test extensions of Spring 7 need JUnit 6. -->
         <junit.version>6.0.3</junit.version>
+        <it.forks>3</it.forks>
         <compatibility.skip>false</compatibility.skip>
         <it.test>*IT,*Test</it.test>
       </properties>
@@ -692,7 +696,7 @@
         <dependency>
           <groupId>org.springframework</groupId>
           <artifactId>spring-orm</artifactId>
-          <version>7.0.11</version>
+          <version>${spring-orm.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -728,7 +732,7 @@
     <profile>
       <id>jedis</id>
       <properties>
-        <it.forks>3</it.forks>
+        <it.forks>${jedis.forks}</it.forks>
         <suite>jedis</suite>
         <suite.artifact>redlock-jedis</suite.artifact>
         <compatibility.skip>false</compatibility.skip>
