@@ -147,6 +147,11 @@ final class AggregationErrorGuard extends ServiceSupport implements AggregationS
             }
         }
 
+        /** The receiver of a serialized exchange may lack this class, or not trust it. */
+        private Object writeReplace() {
+            return new ConcurrentHashMap<>(this);
+        }
+
         @Override
         public @Nullable Object get(Object step) {
             Object carried = super.get(step);
