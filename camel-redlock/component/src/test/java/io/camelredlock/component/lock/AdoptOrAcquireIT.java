@@ -58,18 +58,6 @@ final class AdoptOrAcquireIT extends HandoverMember {
         });
     }
 
-    private String handedOver(String... names) {
-        return member.heldByOther(names).handover(Duration.ofSeconds(10));
-    }
-
-    /** Returns the string of a message that comes again after its first attempt has failed. */
-    private String spent(String... names) {
-        String text = handedOver(names);
-        member.component().redlock().adopt(text).release();
-        member.awaitFree(names[0]);
-        return text;
-    }
-
     private static void assertHolds(Exchange exchange, boolean isAdopted) {
         assertThat(exchange.getException()).isNull();
         assertThat(exchange.getMessage().getHeaders())

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.camel.Exchange;
@@ -31,6 +32,18 @@ abstract class HandoverMember {
             routes.accept(r);
         }));
         LockContext.awaitAllNodes(member.component().redlock());
+    }
+
+    String handedOver(String... names) {
+        return member.heldByOther(names).handover(Duration.ofSeconds(10));
+    }
+
+    /** Returns the string of a message that comes again after its first attempt has failed. */
+    String spent(String... names) {
+        String text = handedOver(names);
+        member.component().redlock().adopt(text).release();
+        member.awaitFree(names[0]);
+        return text;
     }
 
     Exchange awaitFinished() {

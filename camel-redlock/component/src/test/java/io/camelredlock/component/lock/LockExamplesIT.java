@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.LockContext;
+import io.camelredlock.core.Lease;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.Iterator;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.quartz.QuartzComponent;
 import org.apache.camel.main.Main;
 import org.junit.jupiter.api.AfterEach;
@@ -142,6 +145,41 @@ final class LockExamplesIT {
 
         await().atMost(PATIENCE).until(() -> journal.entries().size() >= 4);
         assertThat(journal.entries()).containsExactly("fails early", "finds it unpacked", "packs", "finds it packed");
+    }
+
+    @Test
+    void aBacklogOfRecurringNamesDrainsIfTheSenderReleases() throws Exception {
+        main.bind("jms", BROKER.component());
+        main.bind("check", (Processor) exchange -> {});
+        main.bind("work", (Processor)
+                exchange -> journal.write(exchange.getProperty(RedlockConstants.LEASE, Lease.class)
+                        .resources()
+                        .get(0)));
+        main.configure().addRoutesBuilder(new RouteBuilder() {
+            @Override
+            public void configure() {
+                from("direct:deposit")
+                        .to("redlock:accounts?lockName=account-${header.account}")
+                        .to("bean:check")
+                        .to("redlock:accounts?lockName=account-${header.account}&operation=release")
+                        .to("jms:book");
+
+                from("jms:book?transacted=true")
+                        .to("redlock:accounts?lockName=account-${header.account}")
+                        .to("bean:work");
+            }
+        });
+        main.start();
+        String receiver = main.getCamelContext().getRoutes().get(1).getRouteId();
+        main.getCamelContext().getRouteController().stopRoute(receiver);
+
+        for (int deposit = 0; deposit < 20; deposit++) {
+            main.getCamelTemplate().sendBodyAndHeader("direct:deposit", "a sum", "account", deposit % 2);
+        }
+        assertThat(journal.entries()).isEmpty();
+        main.getCamelContext().getRouteController().startRoute(receiver);
+
+        await().atMost(PATIENCE).until(() -> journal.count("account-0") == 10 && journal.count("account-1") == 10);
     }
 
     private void strikeTheHour() throws SchedulerException {

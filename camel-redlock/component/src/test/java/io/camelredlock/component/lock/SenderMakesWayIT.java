@@ -44,6 +44,65 @@ final class SenderMakesWayIT extends SendingRoutes {
 
         assertStory("free");
         assertThat(log.text()).doesNotContain(GIVES_UP, "waits for its own lock");
+        assertThat(warnings())
+                .filteredOn(line -> line.contains("asks for it again"))
+                .hasSize(List.of("part", "request", "new exchange").contains(way) ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"step", "policy", "use", "acquire"})
+    void theCompletionOfACalledRouteGetsTheLockOfItsSender(String way) throws Exception {
+        start(r -> {
+            r.from(START).to(step, AUDIT, "direct:confirm", LOOK);
+            r.from("direct:confirm").onCompletion().to(ASK, LOOK).end().log("confirmed");
+            addAsking(r, way, name);
+        });
+
+        call(START);
+
+        assertThat(locks.journal.entries()).containsExactly("held", "free");
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void soDoesThatOfAQueuedSenderWhileTheNextQueueEntersTheLock() throws Exception {
+        start(r -> {
+            r.from(START).to(step, "seda:first");
+            r.from("seda:first").to("seda:second", "direct:confirm");
+            r.from("seda:second").to(step).process(locks.journal.step("entered"));
+            r.from("direct:confirm")
+                    .onCompletion()
+                    .to(step)
+                    .process(locks.journal.step("closed"))
+                    .end()
+                    .log("confirmed");
+        });
+
+        call(START);
+
+        assertStory("entered", "closed");
+    }
+
+    @Test
+    void aParallelCompletionCostsItsRunningSenderNoShare() throws Exception {
+        start(r -> {
+            r.from(START)
+                    .to(step, AUDIT, "direct:confirm")
+                    .process(exchange -> until(() -> locks.journal.has("asked")))
+                    .to(LOOK);
+            r.from("direct:confirm")
+                    .onCompletion()
+                    .modeBeforeConsumer()
+                    .parallelProcessing()
+                    .to("redlock:" + name + "?timeout=20ms&failIfNotAcquired=false")
+                    .process(locks.journal.step("asked"))
+                    .end()
+                    .log("confirmed");
+        });
+
+        call(START);
+
+        assertStory("asked", "held");
     }
 
     @ParameterizedTest

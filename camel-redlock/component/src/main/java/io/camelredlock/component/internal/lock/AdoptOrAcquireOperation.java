@@ -18,6 +18,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Exchange;
 import org.apache.camel.Message;
+import org.apache.camel.Route;
+import org.apache.camel.support.ExchangeHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ final class AdoptOrAcquireOperation {
     private final ComponentLocks locks;
     private final LockStepParameters call;
     private final Exchange exchange;
+    private final @Nullable Route route;
     private final long beganNanos;
 
     AdoptOrAcquireOperation(LockOperations operations, LockStepParameters call, Exchange exchange) {
@@ -42,6 +45,7 @@ final class AdoptOrAcquireOperation {
         this.locks = operations.locks();
         this.call = call;
         this.exchange = exchange;
+        this.route = ExchangeHelper.getRoute(exchange);
         this.beganNanos = locks.redlock().ticker().nanos();
     }
 
@@ -83,7 +87,7 @@ final class AdoptOrAcquireOperation {
 
     private StepResult.Pending after(Adoption adoption, @Nullable Lease lease, @Nullable Throwable failure) {
         StepResult.Pending next = failure != null && breaksChain(ExchangeResumer.cause(failure))
-                ? acquire(call.withResources(adoption.resources()))
+                ? acquire(adoption, ExchangeResumer.cause(failure))
                 : StepResult.Pending.done(operations.handing().adopted(call, lease, failure));
         return new StepResult.Pending(
                 next.stage().thenApply(result -> reported(result, lease != null)), next.cancel(), next.keepsThread());
@@ -95,7 +99,8 @@ final class AdoptOrAcquireOperation {
                 || failure instanceof TakeoverPendingException;
     }
 
-    private StepResult.Pending acquire(LockStepParameters all) {
+    private StepResult.Pending acquire(Adoption adoption, Exception refusal) {
+        LockStepParameters all = call.withResources(adoption.resources());
         if (!locks.isStarted()) {
             throw new RejectedExecutionException("stopped while waiting for lock " + all.resources());
         }
@@ -105,7 +110,11 @@ final class AdoptOrAcquireOperation {
                     request.timeout().minusNanos(locks.redlock().ticker().nanos() - beganNanos);
             request = request.timeout(Duration.ofMillis(Math.max(1, left.toMillis())));
         }
-        return operations.acquiring().acquire(all, request, exchange);
+        StepResult.Pending wait = operations.acquiring().acquire(all, request, exchange);
+        Duration ttlOfHolder = Collections.max(List.of(adoption.ttl(), request.ttl()));
+        return route != null && refusal instanceof LeaseLostException
+                ? HandoverJamWarning.watch(wait, route, all.resources(), ttlOfHolder, locks.engine())
+                : wait;
     }
 
     /** A message that has not got the lock keeps its string, so that an error handler can send it to this step again. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePattern;
 import org.apache.camel.Message;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 
     /** A running attempt to adopt, with all resources of its string. */
-    record Adoption(List<String> resources, CompletableFuture<Lease> lease) {
+    record Adoption(List<String> resources, Duration ttl, CompletableFuture<Lease> lease) {
 
         @SuppressWarnings("FutureReturnValueIgnored") // a failed adoption has nothing to release
         void giveUp() {
@@ -122,12 +123,15 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     Adoption beginAdoption(LockStepParameters call, Message message, Duration forAdmission) {
         String text = read(call.handoverHeader(), message);
         List<String> names = new ArrayList<>();
+        AtomicReference<Duration> ttl = new AtomicReference<>();
         try {
             CompletableFuture<Lease> lease = locks.redlock().adoptAsync(text, handed -> {
                 handed.resources().forEach(resource -> names.add(resource.name()));
-                return holdingAs(call, handed).timeout(forAdmission);
+                LeaseRequest holding = holdingAs(call, handed);
+                ttl.set(holding.ttl());
+                return holding.timeout(forAdmission);
             });
-            return new Adoption(List.copyOf(names), lease);
+            return new Adoption(List.copyOf(names), Objects.requireNonNull(ttl.get()), lease);
         } catch (IllegalArgumentException refused) {
             throw new HandoverRefusedException(
                     names.isEmpty() ? Reason.UNREADABLE : Reason.FOREIGN,

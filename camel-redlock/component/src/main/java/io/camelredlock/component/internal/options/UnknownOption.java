@@ -41,6 +41,9 @@ final class UnknownOption {
     /** {@code name} is an option's name, or a whole property or variable. */
     static String describe(String name, Collection<String> options) {
         String typed = letters(name).replaceFirst("^camel(cluster|component)redlock(configuration)?", "");
+        if (typed.equals("resignwhenstuck")) {
+            return name + " is not an option here. Set resignWhenStuck on the RedlockLeadershipPolicy of each route";
+        }
         String nearest = nearest(typed, options);
         String message = name + " is not an option. The nearest option is " + StringHelper.camelCaseToDash(nearest);
         if (MAPS.contains(nearest)) {

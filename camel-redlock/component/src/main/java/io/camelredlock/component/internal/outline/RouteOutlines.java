@@ -42,6 +42,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
     private final Map<String, Set<KnownRoute>> byAddress = new ConcurrentHashMap<>();
     private final Queue<KnownRoute> unread = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean followsModel = new AtomicBoolean();
+    private final PooledExchangesWarning pooling = new PooledExchangesWarning();
     private volatile boolean hasLeases;
 
     private RouteOutlines(CamelContext context) {
@@ -142,6 +143,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
             Optional.ofNullable(byRoute.get(route)).ifPresent(KnownRoute::read);
             try {
                 find(route).ifPresent(outline -> outline.warn(LOG, StartWarnings.of(outline)));
+                find(route).ifPresent(pooling::check);
             } catch (RuntimeException | LinkageError unreadable) {
                 LOG.warn(UNREADABLE, route.getRouteId(), unreadable);
             }

@@ -82,7 +82,8 @@ final class LossCheck {
         if (outlives && warned.compareAndSet(false, true)) {
             LOG.warn(
                     "Exchange {} continues after its lock was released: copies made by wireTap or aggregate do not"
-                            + " keep the lock of the original. This warning appears only once",
+                            + " keep the lock of the original. That is harmless for a note, or other work that needs no"
+                            + " lock. This warning appears only once",
                     exchange.getExchangeId());
         }
     }

@@ -46,6 +46,7 @@ public final class LockReleaseRule {
 
     /** Leaves one entry in the release step of an exchange that has handed the lock on. */
     public static Step atStep(SenderShare share, Exchange sender) {
+        share.noteReleaseStep();
         ExchangeLock lock = share.lock();
         if (!share.hasEnded() && lock.lastsUntilCommit() && CurrentTransaction.isOpen(sender)) {
             return Step.PUT_OFF;

@@ -99,17 +99,20 @@ public record RouteLockLender(CamelEngine engine, CamelContext context) implemen
     @Override
     public Optional<Runnable> makeWayFor(LeaseRequest request) {
         Exchange caller = CALLER.get();
+        boolean waits = !request.timeout().isZero();
+        boolean isLock = request.resources().get(0).space() == Resource.Space.LOCK;
+        if (caller != null && isLock && SenderShares.exist()) {
+            SenderShares.makeWay(caller, namesOf(request), this::isOnEngine, waits);
+        }
         List<SenderShare> own = caller == null ? List.of() : SenderShares.heldUpBy(caller);
         List<SenderShare> ofTransaction = kept().map(KeptLocks::shares).orElse(List.of());
         if (own.isEmpty() && ofTransaction.isEmpty()) {
             return Optional.empty();
         }
-        boolean waits = !request.timeout().isZero();
         List<SenderShare> others = new ArrayList<>();
         for (SenderShare share :
                 Stream.concat(own.stream(), ofTransaction.stream()).toList()) {
-            if (request.resources().get(0).space() == Resource.Space.LOCK
-                    && share.blocks(namesOf(request), this::isOnEngine, waits)) {
+            if (isLock && share.blocks(namesOf(request), this::isOnEngine, waits)) {
                 share.end();
             } else if (waits) {
                 others.add(share);

@@ -72,6 +72,31 @@ public final class RouteShapeWarnings {
         }
     }
 
+    static void lockHasLeftWithFirstSend(@Nullable Route route, List<String> names, String action) {
+        if (route != null && isFirst(route, "sent")) {
+            LOG.warn(
+                    "The first send to seda: without a reply has taken the lock or permit {} of route '{}' along. The"
+                            + " exchange now {}. This matters if the later work must run under the same lock as the steps"
+                            + " before that send: then send notes with wireTap, which leaves the lock with the exchange."
+                            + " Otherwise add a release step after the first send. This warning appears once for each route",
+                    SafeText.line(names),
+                    route.getRouteId(),
+                    action);
+        }
+    }
+
+    public static void handedOverLocksJamQueue(Route route, List<String> names) {
+        if (isFirst(route, "jam")) {
+            LOG.warn(
+                    "adoptOrAcquire in route '{}' keeps waiting for locks that it could not adopt, now for {}. If later"
+                            + " messages in its queue carry those locks, they expire there, and the queue does not recover."
+                            + " Hand over only a name that has one message under way. For names that recur, such as accounts,"
+                            + " release before the send and acquire behind it. This warning appears once for each route",
+                    route.getRouteId(),
+                    SafeText.line(names));
+        }
+    }
+
     static void shareEndsAtMaxHold(@Nullable Route route, List<String> names) {
         if (route != null && isFirst(route, "maxHold")) {
             LOG.warn(

@@ -19,6 +19,8 @@ public final class SenderShare {
     /** The sender's own count, because the entries of the lock have moved on with it. */
     private final AtomicInteger entries;
 
+    private volatile boolean hasMetReleaseStep;
+
     SenderShare(ExchangeLock lock, String senderId, String receiverId) {
         this.lock = lock;
         this.senderId = senderId;
@@ -50,6 +52,15 @@ public final class SenderShare {
     /** Whether the share still keeps others out. */
     boolean isOpen() {
         return !hasEnded() && lock.lease().isValid();
+    }
+
+    void noteReleaseStep() {
+        hasMetReleaseStep = true;
+    }
+
+    /** Whether the sender may still rely on the lock. A release step says that it does not, even if the share lasts until a commit. */
+    boolean mayBeReliedOn() {
+        return isOpen() && !hasMetReleaseStep;
     }
 
     /** Whether the end of this share would release the lock. */

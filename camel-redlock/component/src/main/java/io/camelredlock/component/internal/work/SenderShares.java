@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
+import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import io.camelredlock.component.internal.transaction.OrderedCompletion;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,11 @@ public final class SenderShares {
     private static final ProtectedExchangeProperty<Sent> SENT = new ProtectedExchangeProperty<>("CamelRedlockSent");
 
     /** The shares from the latest send. A release step finds them here even if they have ended, and so does not fail by chance. */
-    private record Sent(String senderId, List<SenderShare> shares) {}
+    private record Sent(
+            String senderId,
+            @Nullable UnitOfWork unit,
+            @Nullable StepInProgress origin,
+            List<SenderShare> shares) {}
 
     /** Compares by identity, which tells the stand-ins of parallel parts from the unit that they share. */
     private record Unit(@Nullable UnitOfWork work) {
@@ -121,11 +127,30 @@ public final class SenderShares {
 
     /** Ends the shares that keep the exchange from acquiring the names. */
     public static void makeWay(Exchange exchange, List<String> names, Predicate<ExchangeLock> onEngine, boolean waits) {
-        for (SenderShare share : heldUpBy(exchange)) {
+        if (!exist()) {
+            return;
+        }
+        List<SenderShare> shares = new ArrayList<>(heldUpBy(exchange));
+        shares.addAll(ofCompletingSender(exchange));
+        for (SenderShare share : shares) {
             if (share.blocks(names, onEngine, waits)) {
+                SentLockWarning.atRequest(exchange, share);
                 share.end();
             }
         }
+    }
+
+    /**
+     * Returns the shares of a sender that waits for this copy in onCompletion. No step makes such a copy, so it has the origin of
+     * the sender. The copy of a parallel block is cut off from that origin, and must not end a share that its sender still needs.
+     */
+    private static List<SenderShare> ofCompletingSender(Exchange copy) {
+        Sent sent = ErrorHandlerDetection.isInCompletion(copy) ? SENT.get(copy) : null;
+        return sent != null
+                        && sent.senderId().equals(copy.getProperty(ExchangePropertyKey.CORRELATION_ID))
+                        && sent.origin() == StepInProgress.originOf(copy)
+                ? ownedBy(sent.unit())
+                : List.of();
     }
 
     /** Returns what must run before the exchange waits for a taken lock, if anything. It never blocks, and any thread may run it. */
@@ -141,7 +166,10 @@ public final class SenderShares {
     static List<SenderShare> afterSend(Exchange sender) {
         List<SenderShare> shares = ownedBy(sender.getUnitOfWork());
         if (!shares.isEmpty()) {
-            SENT.set(sender, new Sent(sender.getExchangeId(), shares));
+            SENT.set(
+                    sender,
+                    new Sent(sender.getExchangeId(), sender.getUnitOfWork(), StepInProgress.originOf(sender), shares));
+            SentLockWarning.watchNextSend(sender, shares);
         }
         return shares;
     }

@@ -36,6 +36,7 @@ final class UnknownOptionTest {
         "ssl.enabled, nodes",
         "db, database",
         "prefix, key-prefix",
+        "resign-when-idel, resign-when-idle",
         "timout, timeout",
         "health-mode, health-check-mode",
         "camel.cluster.redlock.take-ovr, takeover",
@@ -45,6 +46,19 @@ final class UnknownOptionTest {
     void namesTheNearestOption(String typed, String nearest) {
         assertThat(UnknownOption.describe(typed, new BeanOptions(RedlockClusterService.class).names()))
                 .startsWith(typed + " is not an option. The nearest option is " + nearest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "resignWhenStuck",
+                "camel.cluster.redlock.resign-when-stuck",
+                "CAMEL_CLUSTER_REDLOCK_RESIGNWHENSTUCK"
+            })
+    void sendsResignWhenStuckToThePolicy(String typed) {
+        assertThat(UnknownOption.describe(typed, new BeanOptions(RedlockClusterService.class).names()))
+                .contains(typed, "RedlockLeadershipPolicy")
+                .doesNotContain("resign-when-idle");
     }
 
     /** The release of Camel decides which class refuses the property, so the advice is in the log or in the exception. */
