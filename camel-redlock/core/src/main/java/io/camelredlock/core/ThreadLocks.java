@@ -120,6 +120,15 @@ public interface ThreadLocks {
     Entry track(Lease lease);
 
     /**
+     * Notes that this thread runs a job's tick under the lease, so that the log warns if it asks for that lock. No stop waits for it.
+     *
+     * @return the action to run when the tick has ended
+     */
+    default Runnable noteTick(Lease lease) {
+        return () -> {};
+    }
+
+    /**
      * Returns an equal lease to which {@link #endLoopsAfter} applies. The blocking methods that acquire or adopt a lock or permit
      * return such leases already. The asynchronous ones do not, because frameworks must learn the truth from theirs.
      */

@@ -2,6 +2,7 @@
 package io.camelredlock.core.recipes;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.JobState.Phase;
 import io.camelredlock.core.recipes.JobStatus.Event;
 import java.time.Duration;
@@ -74,6 +75,10 @@ public final class JobRun {
         if (isWorking.getAndSet(value) != value) {
             ledger.addRunsHere(value ? 1 : -1);
         }
+    }
+
+    Redlock redlock() {
+        return marks.redlock();
     }
 
     CompletionStage<Void> withdraw() {

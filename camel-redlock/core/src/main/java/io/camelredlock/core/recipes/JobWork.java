@@ -37,21 +37,26 @@ final class JobWork {
     /** Returns whether the task has run, and throws what the task throws. */
     boolean work(JobRun run, ScheduledJob.Task task) throws Exception {
         boolean mayStart = !closed && run.lease().isValid();
+        Runnable endTick = run.redlock().threadLocks().noteTick(run.lease());
         try {
             if (mayStart) {
                 task.run(run);
             }
         } catch (Throwable failure) {
-            finish(run, failure, closed || isInterrupt(failure));
+            Throwable thrown = unwrap(failure);
+            finish(run, thrown, closed || thrown instanceof InterruptedException);
             throw failure;
+        } finally {
+            endTick.run();
         }
         finish(run, null, !mayStart);
         return mayStart;
     }
 
-    private static boolean isInterrupt(Throwable failure) {
-        Throwable thrown = failure instanceof UndeclaredThrowableException ? failure.getCause() : failure;
-        return thrown instanceof InterruptedException;
+    /** A scheduler's task wraps the checked exception of a job. */
+    private static Throwable unwrap(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof UndeclaredThrowableException && cause != null ? cause : failure;
     }
 
     private void finish(JobRun run, @Nullable Throwable failure, boolean isStopped) {

@@ -215,6 +215,7 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
 
     private Optional<Lease> await(LeaseRequest request, Consumer<String> refusedBy) throws InterruptedException {
         Optional<Runnable> beforeWait = makeWayFor(request);
+        warnings.beforeRequest(request);
         warnings.beforeWait(request, () -> holds(request));
         entries.checkNotRefused();
         Optional<Lease> free = beforeWait.isPresent() ? acquireIfFree(request) : Optional.empty();
@@ -244,6 +245,7 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
     private Optional<Lease> tryOnce(LeaseRequest request) {
         entries.checkNotRefused();
         makeWayFor(request);
+        warnings.beforeRequest(request);
         return late.tryAcquire(request);
     }
 
@@ -322,6 +324,11 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
             }
         });
         return entries.enter(hold, ThreadHold.Need.CALL, notePlain(lease)).orElseThrow();
+    }
+
+    @Override
+    public Runnable noteTick(Lease lease) {
+        return warnings.noteTick(lease);
     }
 
     @Override

@@ -43,7 +43,7 @@ record JobMethodSettings(String beanName, Method method, String name, Duration c
     private static Optional<String> obstacle(Class<?> type, Method method) {
         if (!isScheduled(method)) {
             return Optional.of(
-                    "it has no @Scheduled. Add one. For work without a schedule, inject the Redlock and call its method use.");
+                    "it has no @Scheduled. Add one. For a schedule that your code registers, as from a database, use ScheduledJob instead of @OncePerTick. For work without a schedule, inject the Redlock and call its method use.");
         }
         if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class)) {

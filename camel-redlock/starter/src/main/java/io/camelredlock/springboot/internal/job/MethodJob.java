@@ -152,9 +152,9 @@ final class MethodJob {
 
     private Started create() {
         if (tasks().isEmpty()) {
-            throw new IllegalStateException(
-                    "A scheduler calls " + method
-                            + ", but @OncePerTick finds no schedule for it. Give its @Scheduled a cron, fixedRate or fixedDelay.");
+            throw new IllegalStateException("A scheduler calls " + method
+                    + ", but @OncePerTick finds no schedule for it. Give its @Scheduled a cron, fixedRate or fixedDelay."
+                    + " For a schedule that your code registers, use ScheduledJob instead of @OncePerTick.");
         }
         Schedule schedule = spring.scheduleOf(tasks());
         Redlock engine = host.engine(method);
