@@ -184,6 +184,12 @@
       <artifactId>kafka_2.13</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The sample for production exposes its meters. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The tests call the probes over HTTP. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

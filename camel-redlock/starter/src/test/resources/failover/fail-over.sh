@@ -3,18 +3,24 @@
 set -eu
 server=$1 sentinel=$2 group=$3
 role() { redis-cli -u "$server" ROLE | head -n 1; }
+ask() {
+  url=$1
+  shift
+  answer=$(redis-cli -u "$url" "$@") && [ "$answer" = OK ] && return
+  echo "$* has failed: $answer" >&2
+  return 1
+}
 
 [ "$(role)" != slave ] || exit 0
-redis-cli -u "$server" CLIENT PAUSE 5000 WRITE | grep -x OK
+ask "$server" CLIENT PAUSE 5000 WRITE
 sleep 1
-if ! redis-cli -u "$sentinel" SENTINEL FAILOVER "$group" | grep -x OK; then
-  redis-cli -u "$server" CLIENT UNPAUSE
-  echo "The Sentinel has not begun a fail-over." >&2
+if ! ask "$sentinel" SENTINEL FAILOVER "$group"; then
+  ask "$server" CLIENT UNPAUSE
   exit 1
 fi
 for _ in $(seq 45); do
   [ "$(role)" != slave ] || exit 0
   sleep 1
 done
-echo "The server has not become a replica." >&2
+echo "The server has not become a replica. ROLE answers: $(role)" >&2
 exit 1

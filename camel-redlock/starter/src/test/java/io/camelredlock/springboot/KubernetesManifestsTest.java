@@ -1,30 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
+import static io.camelredlock.manual.production.Manifests.at;
+import static io.camelredlock.manual.production.Manifests.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.RedlockOptions;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
-import org.yaml.snakeyaml.Yaml;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /** The manifests of the section about Kubernetes fit together. */
 final class KubernetesManifestsTest {
-
-    private static final Path FOLDER = Path.of("../../src-docs/kubernetes");
 
     private final Map<Object, Object> redis = read("redis.yaml");
     private final Map<Object, Object> application = read("application.yaml");
@@ -53,7 +50,7 @@ final class KubernetesManifestsTest {
         environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
 
         assertThat(SpringOptions.read(environment, "camel.cluster.redlock", RedlockClusterService.class))
-                .containsOnlyKeys("nodes", "healthCheckMode")
+                .containsOnlyKeys("nodes", "healthCheckMode", "healthCheckStartupLimit")
                 .containsEntry("healthCheckMode", "startup");
     }
 
@@ -95,24 +92,22 @@ final class KubernetesManifestsTest {
                 .isEqualTo(at(application, "Deployment/spec/template/metadata/labels"));
     }
 
-    /** The objects of a manifest, by their kinds. */
-    private static Map<Object, Object> read(String manifest) {
-        try {
-            Iterable<Object> objects = new Yaml().loadAll(Files.readString(FOLDER.resolve(manifest)));
-            return StreamSupport.stream(objects.spliterator(), false)
-                    .collect(Collectors.toMap(object -> at(object, "kind"), object -> object));
-        } catch (IOException unreadable) {
-            throw new IllegalStateException(unreadable);
-        }
-    }
+    @Test
+    void theShopsDeploymentFitsItsProperties() throws IOException {
+        Properties properties = PropertiesLoaderUtils.loadAllProperties("production/application.properties");
+        Map<Object, Object> shop = read("shop.yaml");
+        Object pod = at(shop, "Deployment/spec/template/spec");
+        Object container = at(pod, "containers/0");
 
-    private static Object at(Object object, String path) {
-        Object found = object;
-        for (String step : path.split("/", -1)) {
-            found = Objects.requireNonNull(
-                    found instanceof List<?> list ? list.get(Integer.parseInt(step)) : ((Map<?, ?>) found).get(step),
-                    path);
-        }
-        return found;
+        assertThat(List.of("startupProbe", "livenessProbe", "readinessProbe"))
+                .map(probe -> at(container, probe + "/httpGet/port").toString())
+                .containsOnly(properties.getProperty("management.server.port"));
+        assertThat(at(container, "startupProbe/httpGet")).isEqualTo(at(container, "livenessProbe/httpGet"));
+        assertThat(properties)
+                .containsEntry("inbox", at(container, "volumeMounts/0/mountPath"))
+                .containsEntry("camel.cluster.redlock.health-check-startup-limit", "0");
+        assertThat(at(container, "volumeMounts/0/name")).isEqualTo(at(pod, "volumes/0/name"));
+        assertThat(at(pod, "volumes/0/persistentVolumeClaim/claimName"))
+                .isEqualTo(at(shop, "PersistentVolumeClaim/metadata/name"));
     }
 }

@@ -58,7 +58,7 @@ final class PlannedFailOverIT {
             FailOverScript script = startScript(nodes, old);
 
             await().atMost(PATIENCE).until(first::causeOfWait, Optional.of(TakeoverCause.UNCONFIRMED_MASTER)::equals);
-            assertThat(script.awaitExit()).isZero();
+            script.awaitExit(0);
             assertThat(old.info("role")).isEqualTo("slave");
             // This wait lasts for a ttl, so a lease that is valid after it has been extended on the new master.
             await().atMost(PATIENCE).until(first::causeOfWait, Optional::isEmpty);
@@ -76,7 +76,7 @@ final class PlannedFailOverIT {
             RedisNode replica = nodes.replication().replica(0);
             RedisNode sentinel = nodes.replication().witnesses().get(0);
 
-            assertThat(startScript(nodes, replica).awaitExit()).isZero();
+            startScript(nodes, replica).awaitExit(0);
             assertThat(replica.calls("client|pause")).isZero();
 
             replica.kill();
@@ -86,9 +86,27 @@ final class PlannedFailOverIT {
                             .getOrDefault("flags", "")
                             .contains("s_down"));
 
-            assertThat(startScript(nodes, master).awaitExit()).isOne();
+            assertThat(startScript(nodes, master).awaitExit(1)).contains("SENTINEL FAILOVER", "NOGOODSLAVE");
             assertThat(master.calls("client|unpause")).isOne();
             assertThat(nodes.replication().master(0)).isEqualTo(master);
+        }
+    }
+
+    @Test
+    void theScriptPrintsWhyALoginIsRefusedButNoPassword() throws Exception {
+        try (RedisNodes nodes = RedisNodes.builder()
+                .sentinel()
+                .password("of-redis")
+                .sentinelPassword("of-sentinel")
+                .start()) {
+            String master = nodes.replication().master(0).address();
+            String sentinel = nodes.replication().witnesses().get(0).address();
+
+            assertThat(FailOverScript.start(master, sentinel).awaitExit(1)).contains("CLIENT PAUSE", "NOAUTH");
+            assertThat(FailOverScript.start("default:of-redis@" + master, sentinel)
+                            .awaitExit(1))
+                    .contains("SENTINEL FAILOVER", "NOAUTH")
+                    .doesNotContain("of-redis");
         }
     }
 

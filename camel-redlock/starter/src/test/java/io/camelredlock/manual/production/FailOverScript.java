@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.springframework.core.io.ClassPathResource;
 
@@ -15,8 +16,7 @@ public record FailOverScript(Process shell) {
     /** Each argument is an address, with a login before it if the server needs one. */
     public static FailOverScript start(String server, String sentinel) throws IOException {
         Process shell = new ProcessBuilder("sh", "-s", "redis://" + server, "redis://" + sentinel, "mymaster")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectErrorStream(true)
                 .start();
         try (OutputStream input = shell.getOutputStream()) {
             input.write(new ClassPathResource("failover/fail-over.sh").getContentAsByteArray());
@@ -24,9 +24,11 @@ public record FailOverScript(Process shell) {
         return new FailOverScript(shell);
     }
 
-    /** Waits for the script's end, and returns its exit code. */
-    public int awaitExit() throws InterruptedException {
+    /** Waits for the script to end with this code, and returns what it has printed. */
+    public String awaitExit(int code) throws InterruptedException, IOException {
         assertThat(shell.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-        return shell.exitValue();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.exitValue()).as("the exit code after: %s", output).isEqualTo(code);
+        return output;
     }
 }

@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The application around the guide's files. It adds only the bean that the routes call, and prints its HTTP port. */
+/** The application around the guide's files. It adds only the bean that the routes call, and prints its management port. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class ProductionMember {
@@ -24,7 +24,7 @@ public class ProductionMember {
         System.out.println(PORT
                 + SpringApplication.run(ProductionMember.class, arguments)
                         .getEnvironment()
-                        .getProperty("local.server.port"));
+                        .getProperty("local.management.port"));
     }
 
     @Bean

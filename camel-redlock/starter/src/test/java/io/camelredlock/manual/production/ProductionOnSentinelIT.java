@@ -2,6 +2,7 @@
 package io.camelredlock.manual.production;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static io.camelredlock.manual.production.Manifests.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.testkit.JvmProcess;
@@ -35,7 +36,7 @@ import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
  * Three JVMs run the files of the guide for production on new Sentinels, are replaced as in a rolling deployment, and then meet a
- * planned fail-over. The command line changes only the addresses and the folder, and supplies the passwords.
+ * planned fail-over. The command line changes only the addresses and the folder, and takes the variables of the guide's manifest.
  */
 @Tag("slow")
 @Tag("scenario")
@@ -43,6 +44,8 @@ final class ProductionOnSentinelIT {
 
     private static final List<String> POLLERS = List.of("orders", "returns");
     private static final List<String> ROUTES = List.of("orders", "returns", "stock");
+    private static final Object CONTAINER =
+            at(Manifests.read("shop.yaml"), "Deployment/spec/template/spec/containers/0");
     private static final String EXCLUDE = "spring.autoconfigure.exclude";
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -91,6 +94,7 @@ final class ProductionOnSentinelIT {
         List<Member> old = List.of(start("old-1"), start("old-2"), start("old-3"));
         old.forEach(this::awaitReadiness);
         awaitOneRouteOnEach("old-1", "old-2", "old-3");
+        servesOperatorsButRefusesActions(old.get(0));
 
         for (Member leaving : old) {
             awaitReadiness(start(leaving.name().replace("old", "new")));
@@ -120,9 +124,13 @@ final class ProductionOnSentinelIT {
         FailOverScript script = FailOverScript.start(
                 "default:of-redis@" + master.address(),
                 "default:of-sentinel@" + nodes.replication().witnesses().get(0).address());
+        underLoad()
+                .until(() -> get(members.get(members.size() - 1), "/actuator/health")
+                        .body()
+                        .contains("NEW LEADERS WAIT"));
         underLoad().until(() -> !script.shell().isAlive());
 
-        assertThat(script.awaitExit()).isZero();
+        script.awaitExit(0);
         assertThat(nodes.replication().master(0)).isNotEqualTo(master);
         for (String route : ROUTES) {
             long before = Files.size(folder.resolve(route));
@@ -143,14 +151,16 @@ final class ProductionOnSentinelIT {
                 .getProperty(EXCLUDE);
         JvmProcess jvm = JvmProcess.of(ProductionMember.class)
                 .classPath(folder.resolve("classes") + File.pathSeparator + System.getProperty("java.class.path"))
-                .jvmOptions("-Dsun.net.inetaddr.ttl=1", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1")
+                .jvmOptions((at(CONTAINER, "env/0/value") + " -XX:TieredStopAtLevel=1").split(" ", -1))
                 .arguments(
                         "--camel.cluster.redlock.nodes=" + nodes.addresses(),
-                        "--REDIS_PASSWORD=of-redis",
-                        "--SENTINEL_PASSWORD=of-sentinel",
+                        "--" + at(CONTAINER, "env/1/name") + "=of-redis",
+                        "--" + at(CONTAINER, "env/2/name") + "=of-sentinel",
                         "--inbox=" + folder.resolve("inbox"),
                         "--server.address=127.0.0.1",
                         "--server.port=0",
+                        "--management.server.address=127.0.0.1",
+                        "--management.server.port=0",
                         "--" + EXCLUDE + "=" + excluded,
                         "--ledgers=" + folder,
                         "--member=" + name)
@@ -203,12 +213,34 @@ final class ProductionOnSentinelIT {
     private void awaitReadiness(Member member) {
         underLoad().until(() -> member.port().isDone() || !member.jvm().isAlive());
         assertThat(member.port()).as("the start of %s", member.name()).isDone();
-        HttpRequest probe = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + member.port().join() + "/actuator/health/readiness"))
-                .build();
+        for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+            String path = (String) at(CONTAINER, probe + "/httpGet/path");
+            underLoad().alias(probe).until(() -> get(member, path).statusCode() == 200);
+        }
+    }
+
+    private void servesOperatorsButRefusesActions(Member member) throws Exception {
+        assertThat(get(member, "/actuator/redlock").body()).contains("\"namespace\":\"orders\"");
+        assertThat(get(member, "/actuator/prometheus").body()).contains("redlock_rounds");
         underLoad()
-                .until(() ->
-                        http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode() == 200);
+                .untilAsserted(() -> assertThat(get(member, "/actuator/health").body())
+                        .contains("orders=")
+                        .doesNotContain("WAIT"));
+        HttpRequest resign = request(member, "/actuator/redlock/resign")
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"name\":\"orders\"}"))
+                .build();
+        assertThat(http.send(resign, HttpResponse.BodyHandlers.ofString()).body())
+                .contains("allow-actions");
+    }
+
+    private HttpResponse<String> get(Member member, String path) throws IOException, InterruptedException {
+        return http.send(request(member, path).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static HttpRequest.Builder request(Member member, String path) {
+        return HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:" + member.port().join() + path));
     }
 
     /** Lets the stop meet running work, unless the member has handed its route over already. */
