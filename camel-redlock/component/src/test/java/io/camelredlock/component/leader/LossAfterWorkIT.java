@@ -4,6 +4,7 @@ package io.camelredlock.component.leader;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.fixture.LeavingLeader;
 import io.camelredlock.component.fixture.TestRoutes;
 import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Processor;

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * would wait for ever. Camel even reports the step as successful first, in a finally block. This class therefore passes
  * that report on only after the step has returned. Exchanges that have met no lock, key or RedlockLeadershipPolicy keep Camel's behaviour,
  * unless {@link PollerErrorGuard} applies to them.
+ *
+ * <p>The guard has no simpler form. A catch around the poll moves a file without its work, and a restart of the consumer loses a
+ * file behind {@code threads}. It should retire on a Camel that handles Errors itself (CAMEL-27515).
  */
 public final class StepErrorGuard {
 

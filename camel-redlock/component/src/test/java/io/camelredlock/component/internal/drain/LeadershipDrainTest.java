@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.drain;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.Journal;
-import io.camelredlock.component.internal.drain.DrainableRoutes;
-import io.camelredlock.component.internal.drain.LeadershipDrain;
-import io.camelredlock.component.internal.drain.RoutesByNamespace;
+import io.camelredlock.component.internal.leader.SimulatedNamespace;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

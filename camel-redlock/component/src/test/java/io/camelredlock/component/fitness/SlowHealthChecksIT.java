@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.leader;
+package io.camelredlock.component.fitness;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.fixture.LeavingLeader;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.leader;
+package io.camelredlock.component.drain;
 
 import io.camelredlock.component.fixture.TestMember;
 import org.apache.camel.Consumer;

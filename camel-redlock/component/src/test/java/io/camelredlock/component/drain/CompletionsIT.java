@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.leader;
+package io.camelredlock.component.drain;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.fixture.LeavingLeader;
 import io.camelredlock.component.fixture.TestRoutes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.leader;
+package io.camelredlock.component.drain;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.component.fixture.LeavingLeader;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.camel.Consumer;
