@@ -52,10 +52,7 @@ public final class LeaderElection {
     private volatile @Nullable LeadershipTerm term;
     private volatile @Nullable LeadershipTerm latest;
 
-    /**
-     * The fencing token of the latest term if every earlier leader had released, and otherwise 0. The component of 0.7.0
-     * reads this field by its name.
-     */
+    /** The fencing token of the latest term if every earlier leader had released, and otherwise 0. */
     private volatile long tokenAfterRelease;
 
     private @Nullable LeadershipTerm begun;

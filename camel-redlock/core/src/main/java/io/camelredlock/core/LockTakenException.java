@@ -43,14 +43,9 @@ public final class LockTakenException extends RedlockException {
         addSuppressed(new Advice(Objects.requireNonNull(advice, "advice")));
     }
 
-    /**
-     * Camel's error handler also adds the failures of earlier attempts, which say nothing about the holder. The starter of 0.7.0
-     * gives its advice in a class of its own.
-     */
+    /** Camel's error handler also adds the failures of earlier attempts, which say nothing about the holder. */
     private static boolean isOurAdvice(Throwable suppressed) {
-        return suppressed instanceof Advice
-                || (suppressed instanceof TimeoutException
-                        && suppressed.getClass().getName().startsWith("io.camelredlock."));
+        return suppressed instanceof Advice;
     }
 
     /** Returns the id of the member that held the lock; empty for permits, and if the nodes named no member. */

@@ -28,16 +28,4 @@ final class LockTakenExceptionTest {
         assertThat(taken).hasMessageEndingWith("timeout. The pool is empty.");
         assertThat(taken.getSuppressed()).singleElement().isInstanceOf(TimeoutException.class);
     }
-
-    /** The starter of 0.7.0 gives its advice in this way. */
-    @Test
-    void aTimeoutFromOurOwnPackagesIsAdviceToo() {
-        LockTakenException taken = new LockTakenException(List.of("order"), Optional.empty());
-
-        taken.addSuppressed(new TimeoutException("The pool is empty.") {
-            private static final long serialVersionUID = 1L;
-        });
-
-        assertThat(taken).hasMessageEndingWith("timeout. The pool is empty.");
-    }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 /**
  * A lease that one thread holds, and a count of what still needs it: running calls, calls of {@code lock} without their
@@ -102,8 +101,6 @@ final class ThreadHold {
     void lentBy(Runnable giveBack) {
         if (giveBack instanceof ThreadLocks.LoanReturn loan) {
             deserted = Optional.of(loan.lenderStoppedWaiting().toCompletableFuture());
-        } else if (giveBack instanceof Supplier<?> lender && lender.get() instanceof CompletionStage<?> stage) {
-            deserted = Optional.of(stage.toCompletableFuture()); // from the component of 0.7.0
         } else {
             deserted = Optional.empty();
         }

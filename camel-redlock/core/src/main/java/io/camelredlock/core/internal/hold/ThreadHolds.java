@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
  * Otherwise it enters a hold that is only kept for a commit, once no exchange works under that any more. The last entry of a hold
  * releases the lease or gives it back to the host. Only a thread itself enters its holds, but any thread may close an entry.
  */
-public final class ThreadHolds implements ThreadLocks, LongConsumer {
+public final class ThreadHolds implements ThreadLocks {
 
     private static final Host NO_HOST = () -> false;
 
@@ -345,12 +344,6 @@ public final class ThreadHolds implements ThreadLocks, LongConsumer {
     public void beginStop(Duration timeout) {
         entries.awaitRunning(timeout);
         endElections.run();
-    }
-
-    /** The component and the starter of 0.7.0 begin the stop in this way. A newer test kit can put this core under them. */
-    @Override
-    public void accept(long timeoutNanos) {
-        beginStop(Duration.ofNanos(timeoutNanos));
     }
 
     @Override

@@ -104,9 +104,5 @@ class TermAfterReleaseTest {
         assertThat(leader.followsRelease(token)).isEqualTo(expected);
         assertThat(leader.followsRelease(token - 1)).as("another term").isFalse();
         assertThat(leader.followsRelease(0)).as("no term").isFalse();
-        assertThat(leader)
-                .as("as the component of 0.7.0 reads it")
-                .extracting("tokenAfterRelease")
-                .isEqualTo(expected ? token : 0L);
     }
 }

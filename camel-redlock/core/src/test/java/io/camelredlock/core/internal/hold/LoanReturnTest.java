@@ -11,7 +11,6 @@ import io.camelredlock.core.ThreadLocks;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Work under a borrowed lease learns that its lender has stopped waiting. */
@@ -27,17 +26,6 @@ final class LoanReturnTest extends StoppingEngine {
         }
 
         assertSignalFires(new Named(stoppedWaiting));
-    }
-
-    /** The component of 0.7.0 tells it in this way. */
-    @Test
-    void throughASupplier() {
-        record Supplied(CompletionStage<?> get) implements Runnable, Supplier<CompletionStage<?>> {
-            @Override
-            public void run() {}
-        }
-
-        assertSignalFires(new Supplied(stoppedWaiting));
     }
 
     private void assertSignalFires(Runnable giveBack) {

@@ -16,10 +16,7 @@ import io.camelredlock.core.ThreadLocks;
 import io.camelredlock.core.Verb;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The engine's part of a graceful stop: for which calls it waits, for how long, and which it refuses. */
 final class StopOfCallsTest extends StoppingEngine {
@@ -40,16 +37,12 @@ final class StopOfCallsTest extends StoppingEngine {
         assertThat(later.lease().isValid()).isTrue();
     }
 
-    @ParameterizedTest(name = "as 0.7.0 begins it: {0}")
-    @ValueSource(booleans = {false, true})
-    void aCallThatOutlastsTheBeginningKeepsItsLeaseWhileTheElectionsEnd(boolean isOldCaller) throws Exception {
+    @Test
+    void aCallThatOutlastsTheBeginningKeepsItsLeaseWhileTheElectionsEnd() throws Exception {
         LeaderElection election = redlock.election("reports", new ElectionListener() {});
         election.start();
         Lease lease = enter("running").lease();
-        Future<?> stop = elsewhere(callable(
-                isOldCaller
-                        ? (Runnable) () -> ((LongConsumer) locks).accept(TIMEOUT.toNanos())
-                        : () -> locks.beginStop(TIMEOUT)));
+        Future<?> stop = elsewhere(callable(() -> locks.beginStop(TIMEOUT)));
         assertThat(election.isLeader()).isTrue();
 
         assertEndsAtTimeout(stop);
