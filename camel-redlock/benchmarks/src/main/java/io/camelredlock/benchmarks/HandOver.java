@@ -19,7 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * How long a {@code master:} route stands still when it changes hands: from the old leader's last message to the new one's first.
  * Every member is a JVM of its own. At a stop, a crash and a first move, the route goes to a new JVM that has never run it. Camel's own cluster
- * services take turns with ours. {@code parts=stop,crash,resign,move} selects events.
+ * services take turns with ours. {@code parts=stop,crash,resign,move} selects events, and {@code stops=5} sets the number of stops.
  */
 final class HandOver {
 
@@ -62,7 +62,7 @@ final class HandOver {
         startLeaders(groups, 1);
         Map<String, Samples> stops = new LinkedHashMap<>();
         Map<String, Samples> crashes = new LinkedHashMap<>();
-        int rounds = scale.pick(1, 7);
+        int rounds = Integer.getInteger("stops", scale.pick(1, 7));
         for (int round = 0; parts.contains("stop") && round < rounds; round++) {
             addFollowers(groups);
             for (RouteGroup engine : groups.subList(0, engines)) {
@@ -73,13 +73,13 @@ final class HandOver {
             Thread.sleep(FILE_LOCK_PERIOD_MILLIS * round / rounds);
             stopLeaders(groups.subList(engines, groups.size()), stops);
         }
+        add("stop", stops);
         for (int round = 0; parts.contains("crash") && round < scale.pick(1, 3); round++) {
             addFollowers(groups);
             Calm.await();
             groups.forEach(RouteGroup::killLeader);
             measureTakeovers(groups, crashes);
         }
-        add("stop", stops);
         add("crash", crashes);
         closeAll();
     }

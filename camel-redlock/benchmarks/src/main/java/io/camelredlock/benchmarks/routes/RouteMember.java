@@ -44,6 +44,11 @@ public final class RouteMember {
     private RouteMember() {}
 
     public static void main(String[] arguments) throws Exception {
+        // Camel's threads would keep a failed member alive, and the benchmark would wait for its reply.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            System.exit(1);
+        });
         RouteMember member = new RouteMember();
         Scanner orders = new Scanner(System.in, StandardCharsets.UTF_8);
         while (orders.hasNextLine()) {
@@ -108,6 +113,7 @@ public final class RouteMember {
                 redlock.setBalance(service == Service.REDLOCK_BALANCED);
                 if (service == Service.REDLOCK_FAILOVER_PRESET) {
                     redlock.setPreset("failover");
+                    redlock.getConfiguration().setAddressLag(0L); // this address never moves
                 }
                 if (service == Service.REDLOCK_CLUSTER_ACTIONS) {
                     redlock.setClusterActions(true);
