@@ -32,8 +32,8 @@ final class PausedJobsIT extends OperatedMembers {
     void aRunCountsAsWorkEvenWhenItsLockIsFreed() throws Exception {
         TestMember a = withJob(
                 member("a"),
-                r -> r.from("timer:report?period=200&delay=0")
-                        .to(STEP + "&period=200ms")
+                r -> r.from("timer:report?period=1h&delay=0")
+                        .to(STEP + "&period=1h")
                         .process(journal.workUntil(workMayEnd, "run")));
         awaitEntry("run begins");
 

@@ -92,6 +92,19 @@ final class PausedRoutesIT extends OperatedMembers {
     }
 
     @Test
+    void aMemberThatCannotReadThePausesBeginsNoTerm() throws Exception {
+        useNodes(1);
+        redis.get(0).command("HSET", "redlock-node:pauses", "wrong", "type");
+        TestMember a = up(importer("a"));
+        assertNoWorkFor(Duration.ofMillis(500));
+        assertThat(a.service.isLeader("orders")).isFalse();
+
+        redis.get(0).command("DEL", "redlock-node:pauses");
+
+        awaitEntry("a");
+    }
+
+    @Test
     void aResumeDuringTheDrainContinuesTheTerm() throws Exception {
         TestMember a = up(member("a").route(TestRoutes.master("orders", "work", journal.workUntil(workMayEnd, "a"))));
         awaitEntry("a begins");
