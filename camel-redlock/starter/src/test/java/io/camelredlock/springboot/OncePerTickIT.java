@@ -107,10 +107,11 @@ final class OncePerTickIT {
             RedlockAdmin admin = new RedlockAdmin(second.getBean(CamelContext.class), null, "a test");
             CamelContext camel = second.getBean(CamelContext.class);
             assertThat(new RedlockActuatorEndpoint(camel, false)
-                            .act("runAgain", "report", null, null, null)
+                            .act("runAgain", "report", null, null, null, null, null, null, null)
                             .getStatus())
                     .isEqualTo(403);
-            var answer = new RedlockActuatorEndpoint(camel, true).act("runAgain", "report", null, null, null);
+            var answer = new RedlockActuatorEndpoint(camel, true)
+                    .act("runAgain", "report", null, null, null, null, null, null, null);
             assertThat(answer.getStatus()).as("%s", answer.getBody()).isEqualTo(200);
             await().atMost(PATIENCE)
                     .until(() ->

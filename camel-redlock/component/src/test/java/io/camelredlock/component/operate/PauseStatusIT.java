@@ -90,7 +90,6 @@ final class PauseStatusIT extends OperatedMembers {
         TestMember b = importer("b").withShortTtl();
         a.service.setTakeover(mode);
         b.service.setTakeover(mode);
-        b.service.getConfiguration().setAddressLag(0L); // the status would wait for that minute too
         up(a);
         awaitEntry("a");
         admin(up(b)).disable("orders");
