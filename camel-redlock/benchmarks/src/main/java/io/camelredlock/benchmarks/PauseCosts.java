@@ -54,11 +54,9 @@ final class PauseCosts {
             plain.awaitRoutes(1);
             pausable.awaitRoutes(1);
             RouteGroup.addMembers(List.of(plain, pausable));
-            Calm.await();
             for (int round = 0; round < rounds; round++) {
-                Thread.sleep(1_300); // a member that has resigned rests for a second
-                plain.measureResignation(without);
-                pausable.measureResignation(with);
+                resign(plain, without);
+                resign(pausable, with);
             }
             for (int round = 0; round < rounds; round++) {
                 Thread.sleep(1_000);
@@ -70,6 +68,15 @@ final class PauseCosts {
                 .with("ratio", with.medianMicros() / without.medianMicros()));
         report.add(row("pause, until the state is paused", nodes, paused));
         report.add(row("resume, until the first message", nodes, resumed));
+    }
+
+    /** A JVM compiles much after its start and after its first change of leader, which must not slow the other group. */
+    private static void resign(RouteGroup group, Samples gaps) throws InterruptedException {
+        if (gaps.size() < 2) {
+            Calm.await();
+        }
+        Thread.sleep(650); // a member that has resigned rests for a second, which two turns cover
+        group.measureResignation(gaps);
     }
 
     private static Row row(String event, int nodes, Samples times) {
