@@ -139,7 +139,7 @@ public final class JedisNode implements Node {
                         locator.remark(),
                         peers.differences(),
                         health.evictions().remark(),
-                        locator.failoverWarning()) // last, for an engine that finds it here by its first words
+                        locator.failoverWarning())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
     }
