@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.LeavingLeader;
+import io.camelredlock.component.fixture.TestRoutes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.AggregationStrategies;
@@ -55,6 +57,45 @@ final class UnsuspendableConsumerIT extends LeavingLeader {
         assertThat(journal.entries()).contains("delivers");
         assertThat(steps).matches(ServiceHelper::isStopped);
         assertThat(end).succeedsWithin(PATIENCE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"direct:groups, stop", "seda:groups, stop", "seda:clustered, disable"})
+    void anItemThatCouldGetStuckBehindTheStepsFailsSoThatItsSourceRepeatsIt(String target, String how)
+            throws Exception {
+        a.route(TestRoutes.of(r -> {
+            if (target.endsWith("groups")) {
+                r.from(target)
+                        .aggregate(r.constant(1), AggregationStrategies.useLatest())
+                        .completionSize(9)
+                        .forceCompletionOnStop()
+                        .log("delivers");
+            } else {
+                r.from("master:orders:" + target).log("works");
+            }
+        }));
+        beginItem(
+                Waits.AFTER_STOPPING_STEPS,
+                route -> route.process(journal.step("sends")).to(target));
+
+        CompletableFuture<Void> end = beginToEnd(how);
+        awaitEntry("consumer waits");
+        workMayEnd.countDown();
+
+        awaitEntry("consumer has stopped");
+        assertThat(journal.entries()).doesNotContain("sends");
+        assertThat(end).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void aRouteWhoseStopIsAbortedConsumesAgain() throws Exception {
+        beginItem(Waits.NEVER, route -> route.log("saves"));
+
+        assertThat(a.context.getRouteController().stopRoute("work", 1, TimeUnit.SECONDS, true))
+                .isFalse();
+        workMayEnd.countDown();
+
+        await().atMost(PATIENCE).until(() -> journal.count("item ends") == 2);
     }
 
     @Test
@@ -159,6 +200,7 @@ final class UnsuspendableConsumerIT extends LeavingLeader {
             }
             super.doStop();
             if (waits == Waits.AFTER_STOPPING_STEPS) {
+                journal.write("consumer waits");
                 reader.join();
             }
             journal.write("consumer has stopped");

@@ -46,8 +46,7 @@ enum AcceptedException {
         return switch (this) {
             case LONG_QUEUED_WORK -> cell.isMaster() && outlivesLease && keptSecond;
             case QUEUE_UNDER_POLICY -> !cell.isMaster() && outlivesLease;
-            case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE, NOT_SUSPENDABLE_MASTER ->
-                false; // HandOverCase leaves these cases out
+            case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE -> false; // HandOverCase leaves these cases out
             case PARALLEL_ON_COMPLETION ->
                 flow == Flow.PARALLEL_ON_COMPLETION
                         && (fault == Fault.LOST || (fault == Fault.TWO_AT_ONCE && (keptSecond || !cell.isMaster())));
@@ -56,6 +55,11 @@ enum AcceptedException {
                 !cell.isMaster()
                         && flow == Flow.AGGREGATE
                         && cell.event() == Event.SUSPEND_CONTEXT
+                        && fault == Fault.LOST;
+            case NOT_SUSPENDABLE_MASTER ->
+                cell.isMaster()
+                        && cell.input() == Input.NEVER_REDELIVERING
+                        && flow == Flow.SEDA_IN_NAMESPACE
                         && fault == Fault.LOST;
             case LATE_ACKNOWLEDGEMENT -> cell.input() == Input.ACKNOWLEDGING_POLL && fault != Fault.LOST;
             case NOT_SUSPENDABLE_POLICY ->

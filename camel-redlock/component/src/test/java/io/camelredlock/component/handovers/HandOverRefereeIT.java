@@ -48,7 +48,7 @@ final class HandOverRefereeIT {
     private static final List<HandOverCase> LAST_ITEMS = List.of(
             new HandOverCase(true, Input.FTP, Flow.SEDA, Event.STOP_CONTEXT),
             new HandOverCase(true, Input.ACKNOWLEDGING_POLL, Flow.SAME_THREAD, Event.STOP_CONTEXT),
-            new HandOverCase(true, Input.NEVER_REDELIVERING, Flow.SEDA_IN_NAMESPACE, Event.RESIGN));
+            new HandOverCase(true, Input.NEVER_REDELIVERING, Flow.SAME_THREAD, Event.RESIGN));
 
     @RegisterExtension
     static final JmsBroker BROKER = new JmsBroker();

@@ -24,6 +24,7 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
     private final Route route;
     private final RouteInputGate input;
     private final RunningCompletions work;
+    private final long term;
     private final AtomicBoolean isAsked = new AtomicBoolean();
     private volatile boolean isOver;
 
@@ -32,19 +33,7 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
         this.route = route;
         this.input = input;
         this.work = work;
-    }
-
-    /** Camel stops the routes of a context one by one, and their waits together must not use its timeout up. */
-    static BooleanSupplier limitFromNow(RunningCompletions work) {
-        long end =
-                work.nanos() + Math.min(LONGEST_WAIT.toNanos(), work.timeoutNanos() / 2 - work.nanosInStopOfContext());
-        return () -> work.nanos() - end >= 0 || work.term() == 0;
-    }
-
-    static void await(BooleanSupplier condition) {
-        while (!Thread.currentThread().isInterrupted() && !condition.getAsBoolean()) {
-            LockSupport.parkNanos(NEXT_LOOK.toNanos());
-        }
+        this.term = work.term();
     }
 
     @Override
@@ -53,12 +42,19 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
             try {
                 route.getCamelContext()
                         .getExecutorServiceManager()
-                        .newThread("RedlockStepStop", () -> stopStepsWhen(limitFromNow(work)))
+                        .newThread("RedlockStepStop", this::keepLimit)
                         .start();
             } catch (OutOfMemoryError noThread) {
                 stopSteps();
             }
         }
+    }
+
+    /** Camel stops the routes of a context one by one, and their waits together must not use its timeout up. */
+    private void keepLimit() {
+        long end =
+                work.nanos() + Math.min(LONGEST_WAIT.toNanos(), work.timeoutNanos() / 2 - work.nanosInStopOfContext());
+        stopStepsWhen(() -> work.nanos() - end >= 0 || work.term() != term);
     }
 
     @Override
@@ -78,7 +74,9 @@ final class DeferredStepStop extends DelegateAsyncProcessor {
 
     private void stopStepsWhen(BooleanSupplier isDue) {
         try {
-            await(() -> isOver || isDue.getAsBoolean());
+            while (!isOver && !Thread.currentThread().isInterrupted() && !isDue.getAsBoolean()) {
+                LockSupport.parkNanos(NEXT_LOOK.toNanos());
+            }
         } finally {
             stopSteps();
         }

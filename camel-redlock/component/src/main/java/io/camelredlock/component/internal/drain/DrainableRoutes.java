@@ -58,9 +58,6 @@ public final class DrainableRoutes implements DrainableWork {
             work.masters.add(master);
             work.aboutToStart.add(() -> !master.input().isFinishing() && master.runsUnder(view));
         });
-        List<MasterDelegate> delegates =
-                work.masters.stream().map(MasterRouteShutdown::delegate).toList();
-        delegates.forEach(delegate -> delegate.drainsWith(delegates));
         return work;
     }
 

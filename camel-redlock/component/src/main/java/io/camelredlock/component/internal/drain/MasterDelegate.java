@@ -2,10 +2,9 @@
 package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.PrivateFields;
+import io.camelredlock.component.internal.outline.UnawaitedWork;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.Consumer;
@@ -40,7 +39,6 @@ public final class MasterDelegate {
     private volatile boolean wasAwaited;
     private volatile @Nullable Consumer remembered;
     private volatile boolean defersSteps;
-    private volatile List<MasterDelegate> ofNamespace = List.of();
 
     MasterDelegate(Route route, RouteInputGate input) {
         this.route = route;
@@ -144,14 +142,19 @@ public final class MasterDelegate {
 
     /**
      * Runs a call in which camel-master may stop the delegate. If a drain could not suspend that, and the lease lasts, the steps
-     * of the route stop only after its running exchanges.
+     * of the route stop only after its running exchanges. They stop first if such an exchange could be acknowledged without
+     * its work, because a failure lets the source deliver the item again.
+     *
+     * @param withNamespace whether the namespace's other routes stop at the same time
      */
-    public void stopBeforeSteps(Runnable call) {
+    public void stopBeforeSteps(Runnable call, boolean withNamespace) {
         RunningCompletions work = RunningCompletions.of(route);
         if (work == null
                 || work.term() == 0
                 || !input.isFinishing()
                 || input.canFinish()
+                || UnawaitedWork.mayEndInOpenGroup(route)
+                || (withNamespace && UnawaitedWork.mayLoseTarget(route))
                 || !(of(master) instanceof Consumer present)) {
             call.run();
             return;
@@ -170,43 +173,6 @@ public final class MasterDelegate {
             replaceSteps(master, deferred, steps);
             replaceSteps(present, deferred, steps);
             defersSteps = false;
-        }
-    }
-
-    void drainsWith(List<MasterDelegate> all) {
-        ofNamespace = all;
-    }
-
-    /**
-     * Call this before camel-master hears of a loss. The last exchange of a consumer that cannot be suspended may still feed a
-     * {@code seda:} or {@code direct:} route of its namespace, which therefore gets the same time.
-     */
-    public void awaitFeeders() {
-        RunningCompletions work = RunningCompletions.of(route);
-        List<MasterDelegate> all = ofNamespace;
-        if (work != null
-                && input.canFinish()
-                && !input.isClosed()
-                && all.stream().anyMatch(each -> each.input.wasUnsuspendable())) {
-            BooleanSupplier isOverdue = DeferredStepStop.limitFromNow(work);
-            AtomicInteger agreeing = new AtomicInteger();
-            DeferredStepStop.await(() -> isOverdue.getAsBoolean()
-                    || agreeing.updateAndGet(
-                                    polls -> all.stream().allMatch(MasterDelegate::hasFinished) ? polls + 1 : 0)
-                            == LeadershipDrain.AGREEING_POLLS);
-        }
-    }
-
-    private boolean hasFinished() {
-        try {
-            input.advance();
-            return input.wasUnsuspendable() ? isStopped() : input.unfinished() == 0;
-        } catch (RuntimeException unreadable) {
-            LOG.debug(
-                    "Cannot check whether route {} has finished, so it stops at the time limit",
-                    route.getRouteId(),
-                    unreadable);
-            return false;
         }
     }
 

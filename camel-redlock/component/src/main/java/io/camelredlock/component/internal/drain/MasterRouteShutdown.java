@@ -143,7 +143,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         input.setStopping(true);
         delegate.awaitStart();
         if (!input.canFinish()) {
-            delegate.stopBeforeSteps(master::stop);
+            delegate.stopBeforeSteps(master::stop, false);
         }
     }
 

@@ -95,11 +95,6 @@ final class RouteInputGate {
         return isFinishing() && waitsForWork;
     }
 
-    /** Whether the consumer that was last asked to finish could not be suspended. It may have stopped since. */
-    boolean wasUnsuspendable() {
-        return finishing != null && !waitsForWork;
-    }
-
     /** Counts the exchanges and messages that a stop of the consumer would lose; 0 unless it is finishing. */
     int unfinished() {
         if (!isFinishing()) {

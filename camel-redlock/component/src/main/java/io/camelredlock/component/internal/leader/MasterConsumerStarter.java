@@ -171,11 +171,8 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
 
     /** Runs the call that tells camel-master of the leadership. */
     void deliver(Runnable event) {
-        if (election.get().filter(LeaderElection::isLeader).isEmpty()) {
-            delegate.ifPresent(MasterDelegate::awaitFeeders);
-        }
         delegate.ifPresent(MasterDelegate::remember);
-        delegate.ifPresentOrElse(known -> known.stopBeforeSteps(event), event);
+        delegate.ifPresentOrElse(known -> known.stopBeforeSteps(event, true), event);
     }
 
     /** camel-master calls this right before it stops its delegate, whoever stops the consumer of the route. */

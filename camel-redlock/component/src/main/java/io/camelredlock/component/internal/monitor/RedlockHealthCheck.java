@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
-import io.camelredlock.component.RedlockClusterEvent.Kind;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import java.util.List;
