@@ -63,6 +63,7 @@ public final class LeaderFitness {
     private final CamelEngine engine;
     private final ResignationRule rule;
     private final Duration healthPeriod;
+    private final int triggersPerLook;
     private final CoalescingTask failureLooks = new CoalescingTask("check for failing routes", this::lookForFailures);
     private final CoalescingTask hangLooks = new CoalescingTask("check for stuck routes", this::lookForHangs);
     private final Queue<HungWork> leftBehind = new ConcurrentLinkedQueue<>();
@@ -70,6 +71,8 @@ public final class LeaderFitness {
     /** Only {@link #failureLooks} uses this map. */
     private final Map<Route, ConsumerWatch> watches = new HashMap<>();
 
+    private int triggers;
+    private boolean mayGetStuck;
     private volatile long watchedTerm;
 
     private volatile long stopBeganNanos;
@@ -95,6 +98,7 @@ public final class LeaderFitness {
         this.rule = new ResignationRule(TimeUnit.MILLISECONDS.toNanos(limitMillis), new Random(), nanos());
         this.stopBeganNanos = nanos();
         this.healthPeriod = Duration.ofSeconds(limitMillis > 0 ? 1 : 5);
+        this.triggersPerLook = limitMillis > 0 ? 2 : 4;
         engine.counters()
                 .prepare(
                         election.namespace(),
@@ -111,13 +115,15 @@ public final class LeaderFitness {
         return millis;
     }
 
-    /** Call this about twice a second. */
+    /** Call this about twice a second, on one thread. Sound routes get fewer looks, because a leader may have a thousand. */
     public void trigger() {
-        boolean holds = election.term() != 0;
-        if (holds || watchedTerm != 0) {
+        long term = election.term();
+        boolean isDue = term != watchedTerm || (term != 0 && (++triggers % triggersPerLook == 0 || !failing.isEmpty()));
+        if (isDue) {
+            mayGetStuck = !progresses().isEmpty();
             failureLooks.signal(engine::watch);
         }
-        if (!leftBehind.isEmpty() || (holds && !progresses().isEmpty())) {
+        if (!leftBehind.isEmpty() || (term != 0 && mayGetStuck)) {
             hangLooks.signal(engine::probe);
         }
     }
@@ -142,26 +148,29 @@ public final class LeaderFitness {
 
     /** Amends the balancer's command, which is always COMPETE for a member without one. */
     public BalancerCommand decide(BalancerCommand asked) {
-        if (election.isLeading()) {
+        boolean leads = election.isLeading();
+        long term = leads ? election.term() : 0;
+        if (leads) {
             hang = null; // its drain has been called off, or its term is over
         }
         boolean mayMove = !failing.isEmpty() && election.mayMove() && !TakeoverWaitForecast.mustWait(engine.redlock());
+        boolean staysLeader = term != 0 && !mayMove; // The rule then ignores the quorum, which is costly to ask for.
         ResignationRule.Situation situation = new ResignationRule.Situation(
-                election.isLeading() ? election.term() : 0,
+                term,
                 election.isDraining(),
                 election.otherLeader(),
                 // Like an outage, a pause is no vacancy that a last resort should fill.
-                engine.redlock().hasQuorum() && !election.isPaused(),
+                staysLeader || (engine.redlock().hasQuorum() && !election.isPaused()),
                 mayMove);
-        BalancerCommand command = rule.decide(asked, situation, nanos());
-        followStopOfRoute();
+        long now = nanos();
+        BalancerCommand command = rule.decide(asked, situation, now);
+        followStopOfRoute(leads, now);
         return cannotStart ? BalancerCommand.OBSERVE : command;
     }
 
     /** A consumer whose stop hangs cannot start again, and nothing would take a new term away from this member. */
-    private void followStopOfRoute() {
-        long now = nanos();
-        if (!election.isOnlyRouteStopping()) {
+    private void followStopOfRoute(boolean leads, long now) {
+        if (leads || !election.isOnlyRouteStopping()) {
             stopBeganNanos = now;
         }
         boolean hangs = now - stopBeganNanos > HUNG_STOP.toNanos() && election.term() == 0;
