@@ -50,8 +50,8 @@ final class Regressions {
                 leaders.get(i).send("join " + servers.get(i).address() + " " + namespaces);
             }
             leaders.forEach(ClientProcess::awaitReply);
-            int seconds = scale.pick(5, 60);
-            TimeUnit.SECONDS.sleep(seconds);
+            int seconds = scale.pick(5, 120);
+            TimeUnit.SECONDS.sleep(4L * seconds); // Code that runs so seldom keeps the JIT compiler busy for minutes.
             List<Duration> before = leaders.stream().map(ClientProcess::cpuTime).toList();
             TimeUnit.SECONDS.sleep(seconds);
             compare(
