@@ -193,9 +193,6 @@ final class SpringBootHealthIT {
                     .untilAsserted(() -> assertThat(get(application, "").body())
                             .contains("\"UP\"", "orders=leader, ROUTES FAILING [import]")
                             .doesNotContain("secret-inbox"));
-            assertThat(EngineHealth.checks(camel)
-                            .map(check -> check.call().getMessage().orElse("")))
-                    .containsExactly("this member leads, but these routes fail: [import]");
 
             Files.createDirectory(inbox);
             await().atMost(PATIENCE).until(() -> get(application, "").body().contains("orders=leader, reports=leader"));

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.camel.health.HealthCheck.State;
 import org.apache.camel.health.HealthCheckResultBuilder;
 import org.apache.camel.impl.health.AbstractHealthCheck;
 
@@ -68,9 +67,6 @@ final class RedlockHealthCheck extends AbstractHealthCheck {
         if (report instanceof ServiceReport service && !service.idleRoutes().isEmpty()) {
             return Optional.of(
                     "this member leads, but these routes do not work: " + SafeText.line(service.idleRoutes()));
-        }
-        if (report instanceof ServiceReport service && !service.failingRoutes().isEmpty()) {
-            return Optional.of("this member leads, but these routes fail: " + SafeText.line(service.failingRoutes()));
         }
         return engine.takeoverWait()
                 .filter(wait -> wait.cause() == TakeoverCause.UNCONFIRMED_MASTER)

@@ -35,15 +35,6 @@ public record ServiceReport(
                 .toList();
     }
 
-    /** The routes of all namespaces whose consumers fail while this member leads. */
-    List<String> failingRoutes() {
-        return namespaces.stream()
-                .flatMap(namespace -> namespace.failingRoutes().stream())
-                .map(FailingRoute::route)
-                .distinct()
-                .toList();
-    }
-
     public List<Map<String, Object>> pausesAsMaps() {
         return pauses.stream().map(PauseReport::asMap).toList();
     }
