@@ -10,7 +10,6 @@ import io.camelredlock.component.fixture.LeavingLeader;
 import io.camelredlock.component.fixture.TestRoutes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.AggregationStrategies;
@@ -39,7 +38,7 @@ final class UnsuspendableConsumerIT extends LeavingLeader {
     }
 
     @ParameterizedTest
-    @CsvSource({"stop, AFTER_STOPPING_STEPS", "resign, AFTER_STOPPING_STEPS", "stopRoute, NEVER", "disable, NEVER"})
+    @CsvSource({"stop, AFTER_STOPPING_STEPS", "resign, AFTER_STOPPING_STEPS", "suspend, NEVER", "disable, NEVER"})
     void theRunningItemAndItsGroupFinishBeforeTheRelease(String how, Waits waits) throws Exception {
         Processor steps = beginItem(
                 waits,
@@ -88,14 +87,15 @@ final class UnsuspendableConsumerIT extends LeavingLeader {
     }
 
     @Test
-    void aRouteWhoseStopIsAbortedConsumesAgain() throws Exception {
-        beginItem(Waits.NEVER, route -> route.log("saves"));
+    void theStopOfASingleRouteDoesNotWaitBecauseCamelMayAbortIt() throws Exception {
+        Processor steps = beginItem(Waits.AFTER_STOPPING_STEPS, route -> route.log("saves"));
 
-        assertThat(a.context.getRouteController().stopRoute("work", 1, TimeUnit.SECONDS, true))
-                .isFalse();
+        CompletableFuture<Void> end = beginToEnd("stopRoute");
+        awaitEntry("consumer waits");
+
+        assertThat(steps).matches(ServiceHelper::isStopped);
         workMayEnd.countDown();
-
-        await().atMost(PATIENCE).until(() -> journal.count("item ends") == 2);
+        assertThat(end).succeedsWithin(PATIENCE);
     }
 
     @Test

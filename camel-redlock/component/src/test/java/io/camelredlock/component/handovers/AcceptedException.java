@@ -16,7 +16,7 @@ enum AcceptedException {
     LATE_ACKNOWLEDGEMENT("a poller acknowledges after its exchange has left the route"),
     BESIDE_REDLOCK_ROUTE("such a poller beside a route from `redlock:`"),
     NOT_SUSPENDABLE_MASTER("a consumer that Camel cannot suspend, under `master:`"),
-    NOT_SUSPENDABLE_POLICY("such a consumer under `ClusteredRoutePolicy`");
+    STEPS_STOP_FIRST("such a consumer under `ClusteredRoutePolicy`, or at the stop of a single route");
 
     /** The first cell of the row. */
     final String row;
@@ -62,13 +62,13 @@ enum AcceptedException {
                         && flow == Flow.SEDA_IN_NAMESPACE
                         && fault == Fault.LOST;
             case LATE_ACKNOWLEDGEMENT -> cell.input() == Input.ACKNOWLEDGING_POLL && fault != Fault.LOST;
-            case NOT_SUSPENDABLE_POLICY ->
-                !cell.isMaster()
+            case STEPS_STOP_FIRST ->
+                (!cell.isMaster() || cell.event() == Event.STOP_ROUTE)
                         && (cell.input() == Input.NOT_SUSPENDABLE || cell.input() == Input.NEVER_REDELIVERING)
                         && switch (fault) {
                             case DONE_TWICE -> true;
                             case LOST -> flow.worksAfterAcknowledgement() || cell.input() == Input.NEVER_REDELIVERING;
-                            case TWO_AT_ONCE -> flow == Flow.WIRE_TAP;
+                            case TWO_AT_ONCE -> flow == Flow.WIRE_TAP && !cell.isMaster();
                         };
         };
     }
