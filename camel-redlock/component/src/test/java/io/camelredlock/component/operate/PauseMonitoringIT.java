@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.Jedis;
 
-/** What operators may send, and what health, console, log, meters and JMX then show. */
+/** Checks an operator's input, and how health, console, log, meters and JMX show a pause. */
 @Isolated("reads the log")
 final class PauseMonitoringIT extends OperatedMembers {
 

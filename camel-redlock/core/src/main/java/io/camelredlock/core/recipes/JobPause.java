@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What an operator's pause means for one job. The pause skips every firing up to its end, also one from before its start
+ * Applies an operator's pause to one job. The pause skips every firing up to its end, also one from before its start
  * that no member has run. Such firings are neither due nor dropped. Thread-safe.
  */
 final class JobPause {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the option {@code clusterActions} adds to a cluster service: pauses, and the {@link ActionRelay}. Thread-safe.
+ * Adds pauses and the {@link ActionRelay} to a cluster service that has the option {@code clusterActions}. Thread-safe.
  *
  * <p>An operator's order goes through {@link PauseActions} into the engine's list of pauses. Elections and jobs ask that list
  * themselves: a paused namespace drains as if it were disabled, and a paused job skips its ticks. On each member, a

@@ -50,7 +50,7 @@ public final class PauseRounds {
     private static final int READS_PER_TTL = 3;
     private static final int LOGGED_CHARACTERS = 100;
 
-    /** What a node last had. */
+    /** One node's list of pauses, as this member last read it. */
     private record Copy(String digest, Set<String> lines) {}
 
     private final NodeGroup nodes;
