@@ -15,8 +15,7 @@ enum AcceptedException {
     GROUPS_AT_SUSPENSION("an aggregator in memory under `ClusteredRoutePolicy`, when the context is suspended"),
     LATE_ACKNOWLEDGEMENT("a poller acknowledges after its exchange has left the route"),
     BESIDE_REDLOCK_ROUTE("such a poller beside a route from `redlock:`"),
-    NOT_SUSPENDABLE_MASTER("a consumer that Camel cannot suspend, under `master:`"),
-    STEPS_STOP_FIRST("such a consumer under `ClusteredRoutePolicy`, or at the stop of a single route");
+    NOT_SUSPENDABLE("a consumer that Camel cannot suspend");
 
     /** The first cell of the row. */
     final String row;
@@ -56,15 +55,9 @@ enum AcceptedException {
                         && flow == Flow.AGGREGATE
                         && cell.event() == Event.SUSPEND_CONTEXT
                         && fault == Fault.LOST;
-            case NOT_SUSPENDABLE_MASTER ->
-                cell.isMaster()
-                        && cell.input() == Input.NEVER_REDELIVERING
-                        && flow == Flow.SEDA_IN_NAMESPACE
-                        && fault == Fault.LOST;
             case LATE_ACKNOWLEDGEMENT -> cell.input() == Input.ACKNOWLEDGING_POLL && fault != Fault.LOST;
-            case STEPS_STOP_FIRST ->
-                (!cell.isMaster() || cell.event() == Event.STOP_ROUTE)
-                        && (cell.input() == Input.NOT_SUSPENDABLE || cell.input() == Input.NEVER_REDELIVERING)
+            case NOT_SUSPENDABLE ->
+                (cell.input() == Input.NOT_SUSPENDABLE || cell.input() == Input.NEVER_REDELIVERING)
                         && switch (fault) {
                             case DONE_TWICE -> true;
                             case LOST -> flow.worksAfterAcknowledgement() || cell.input() == Input.NEVER_REDELIVERING;

@@ -47,8 +47,7 @@ final class HandOverRefereeIT {
     /** Every sample has these cases, in which the last item depends on the order of the stop. */
     private static final List<HandOverCase> LAST_ITEMS = List.of(
             new HandOverCase(true, Input.FTP, Flow.SEDA, Event.STOP_CONTEXT),
-            new HandOverCase(true, Input.ACKNOWLEDGING_POLL, Flow.SAME_THREAD, Event.STOP_CONTEXT),
-            new HandOverCase(true, Input.NEVER_REDELIVERING, Flow.SAME_THREAD, Event.RESIGN));
+            new HandOverCase(true, Input.ACKNOWLEDGING_POLL, Flow.SAME_THREAD, Event.STOP_CONTEXT));
 
     @RegisterExtension
     static final JmsBroker BROKER = new JmsBroker();

@@ -104,9 +104,7 @@ public final class PrivateFields {
                 "master: routes cannot finish their running exchanges at a stop or a move, nor retry a failed start";
             case "this$0", "leaderPool", "service", "budget", "latch" ->
                 "master: routes start a second after each hand-over";
-            case "processor" ->
-                "a stopping member gives up its master: routes only when all its routes have drained, and a consumer"
-                        + " that Camel cannot suspend fails its running exchanges";
+            case "processor" -> "a stopping member gives up its master: routes only when all its routes have drained";
             case "namespace" ->
                 "every namespace waits for the routes of all ClusteredRoutePolicies before it is released";
             case "exchange" -> "a lock that a copy of an exchange has sent to a queue may stay held until maxHold";

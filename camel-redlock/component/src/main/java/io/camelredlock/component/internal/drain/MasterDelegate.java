@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.PrivateFields;
-import io.camelredlock.component.internal.outline.UnawaitedWork;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -38,7 +37,6 @@ public final class MasterDelegate {
     private final ReentrantLock starting = new ReentrantLock();
     private volatile boolean wasAwaited;
     private volatile @Nullable Consumer remembered;
-    private volatile boolean defersSteps;
 
     MasterDelegate(Route route, RouteInputGate input) {
         this.route = route;
@@ -126,7 +124,7 @@ public final class MasterDelegate {
 
     /** Whether no delegate has a connection, or is about to open one. */
     boolean isStopped() {
-        if (starting.isLocked() || defersSteps) {
+        if (starting.isLocked()) {
             return false;
         }
         Object present = of(master);
@@ -141,54 +139,15 @@ public final class MasterDelegate {
     }
 
     /**
-     * Runs a call in which camel-master may stop the delegate. If a drain could not suspend that, and the lease lasts, the steps
-     * of the route stop only after its running exchanges. They stop first if such an exchange could be acknowledged without
-     * its work, because a failure lets the source deliver the item again.
-     *
-     * @param withNamespace whether the namespace's other routes stop at the same time
-     */
-    public void stopBeforeSteps(Runnable call, boolean withNamespace) {
-        RunningCompletions work = RunningCompletions.of(route);
-        if (work == null
-                || work.term() == 0
-                || !input.isFinishing()
-                || input.canFinish()
-                || UnawaitedWork.mayEndInOpenGroup(route)
-                || (withNamespace && UnawaitedWork.mayLoseTarget(route))
-                || !(of(master) instanceof Consumer present)) {
-            call.run();
-            return;
-        }
-        Processor steps = route.getProcessor();
-        DeferredStepStop deferred = new DeferredStepStop(route, input, work);
-        if (!replaceSteps(present, steps, deferred)) {
-            call.run();
-            return;
-        }
-        defersSteps = true;
-        try (deferred) {
-            replaceSteps(master, steps, deferred);
-            call.run();
-        } finally {
-            replaceSteps(master, deferred, steps);
-            replaceSteps(present, deferred, steps);
-            defersSteps = false;
-        }
-    }
-
-    /**
      * A consumer stops the steps of its route, and with them each repository, bean and error handler that they share with
      * other routes. No API lists those. So the consumer gets a processor that is no service, and Camel stops the steps with the route.
      */
     @SuppressWarnings("UnnecessaryMethodReference") // it hides that the steps are a service
     private boolean detachSteps(Consumer delegate) {
         Processor steps = route.getProcessor();
-        return replaceSteps(delegate, steps, steps::process);
-    }
-
-    private static boolean replaceSteps(Consumer consumer, Processor expected, Processor replacement) {
-        return consumer instanceof DefaultConsumer
-                && expected.equals(consumer.getProcessor())
-                && PrivateFields.write(DefaultConsumer.class, consumer, "processor", Processor.class, replacement);
+        return delegate instanceof DefaultConsumer
+                && steps.equals(delegate.getProcessor())
+                && PrivateFields.write(
+                        DefaultConsumer.class, delegate, "processor", Processor.class, (Processor) steps::process);
     }
 }

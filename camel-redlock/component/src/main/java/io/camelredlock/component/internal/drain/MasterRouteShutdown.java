@@ -142,14 +142,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     public void prepareShutdown(boolean suspendOnly, boolean forced) {
         input.setStopping(true);
         delegate.awaitStart();
-        if (input.canFinish()) {
-            return;
-        }
-        if (route.getCamelContext().isStopping() || route.getCamelContext().isSuspending()) {
-            delegate.stopBeforeSteps(master::stop, false);
-        } else {
-            // Camel may abort the stop of a single route at a timeout that we cannot read. A consumer that was still
-            // stopping then could stay stopped in a started route.
+        if (!input.canFinish()) {
             master.stop();
         }
     }

@@ -126,16 +126,6 @@ final class RouteInputGate {
         }
     }
 
-    /** Completes the aggregators after the last exchange of a stopped consumer. Returns whether the steps have no work left. May block. */
-    boolean finishSteps() {
-        if (route.getCamelContext().getInflightRepository().size(route.getRouteId()) > 0
-                || RunningCompletions.beforeStop(route) > 0) {
-            return false;
-        }
-        forceCompletion();
-        return heldMessages() == 0;
-    }
-
     /** Suspends or resumes the consumer. May block. */
     synchronized void adjust() {
         Object consumer = consumers.get();

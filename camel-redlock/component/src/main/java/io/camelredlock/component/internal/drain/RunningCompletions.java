@@ -63,7 +63,6 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
     private final Set<LastCompletion> running = new LinkedHashSet<>();
 
     private volatile @Nullable Thread stopsContext;
-    private volatile long contextStopNanos;
 
     private RunningCompletions(Route route, List<String> namespaces, LongSupplier clock) {
         this.route = route;
@@ -89,7 +88,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         }
     }
 
-    static @Nullable RunningCompletions of(Route route) {
+    private static @Nullable RunningCompletions of(Route route) {
         return route.getProcessor() instanceof InternalProcessor steps
                 ? steps.getAdvice(RunningCompletions.class)
                 : null;
@@ -99,7 +98,6 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
     public static void contextStops(Route route) {
         RunningCompletions known = of(route);
         if (known != null && known.stopsContext == null) {
-            known.contextStopNanos = known.nanos();
             known.stopsContext = Thread.currentThread();
         }
     }
@@ -127,17 +125,8 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         return count;
     }
 
-    long nanos() {
-        return clock.getAsLong();
-    }
-
-    /** Returns for how long the context has been stopping, or 0. */
-    long nanosInStopOfContext() {
-        return stopsContext == null ? 0 : nanos() - contextStopNanos;
-    }
-
     /** Returns a number that changes with each term, and is 0 on a follower. */
-    long term() {
+    private long term() {
         long sum = 0;
         for (Terms service : services) {
             for (String namespace : namespaces) {
@@ -170,7 +159,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         }
     }
 
-    long timeoutNanos() {
+    private long timeoutNanos() {
         return TimeUnit.NANOSECONDS.convert(CamelEngine.shutdownTimeout(route.getCamelContext()));
     }
 

@@ -169,10 +169,9 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
                 .isPresent();
     }
 
-    /** Runs the call that tells camel-master of the leadership. */
-    void deliver(Runnable event) {
+    /** Call this before camel-master hears of the leadership. */
+    void beforeEvent() {
         delegate.ifPresent(MasterDelegate::remember);
-        delegate.ifPresentOrElse(known -> known.stopBeforeSteps(event, true), event);
     }
 
     /** camel-master calls this right before it stops its delegate, whoever stops the consumer of the route. */

@@ -248,10 +248,10 @@ public final class ViewListeners {
 
         private void deliverChanges(Update update) {
             if (listener instanceof CamelClusterEventListener.Leadership leadership && !update.equals(delivered)) {
+                masterStart.ifPresent(MasterConsumerStarter::beforeEvent);
                 delivered = update;
-                Runnable event = () ->
-                        leadership.leadershipChanged(view, view.getLeader().orElse(null));
-                callListener(() -> masterStart.ifPresentOrElse(start -> start.deliver(event), event));
+                callListener(() ->
+                        leadership.leadershipChanged(view, view.getLeader().orElse(null)));
             }
             if (listener instanceof CamelClusterEventListener.Membership membership) {
                 deliverMembers(membership);

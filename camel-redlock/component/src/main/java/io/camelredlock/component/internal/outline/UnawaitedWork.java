@@ -10,7 +10,6 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Component;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
-import org.apache.camel.model.AggregateDefinition;
 import org.apache.camel.model.OnCompletionDefinition;
 import org.apache.camel.model.ToDefinition;
 import org.apache.camel.util.StringHelper;
@@ -33,43 +32,6 @@ public final class UnawaitedWork {
     /** True also if the route could not be read. */
     public static boolean isShownBy(Route route) {
         return new UnawaitedWork(route).leaves(route);
-    }
-
-    /**
-     * Whether an exchange that outlasts the route's consumer may succeed, although its item then stays in a group that nobody
-     * delivers. True also if the route could not be read.
-     */
-    public static boolean mayEndInOpenGroup(Route route) {
-        return new UnawaitedWork(route).collects(route);
-    }
-
-    /** Whether a loss of the route's namespace also stops a route that it may send to, even from a bean. */
-    public static boolean mayLoseTarget(Route route) {
-        UnawaitedWork work = new UnawaitedWork(route);
-        return work.context.getRoutes().stream()
-                .filter(other -> EndpointInspector.isOf(other.getEndpoint(), "direct", "seda", "disruptor"))
-                .anyMatch(other -> RouteNamespaces.stopsWithLeadership(other) && work.isInNamespace(other));
-    }
-
-    private boolean collects(Route route) {
-        if (!visited.add(route)) {
-            return false;
-        }
-        RouteOutline outline = RouteOutlines.of(context).find(route).orElse(null);
-        return outline == null
-                || outline.root().reach(any -> true).stream()
-                        .anyMatch(step -> (step.is("aggregate", "resequence") && !isForcedWithSource(step, outline))
-                                || step.targets.stream()
-                                        .filter(this::isQueue)
-                                        .flatMap(queue -> readersOf(queue).stream())
-                                        .anyMatch(this::collects));
-    }
-
-    private boolean isForcedWithSource(OutlineStep step, RouteOutline outline) {
-        return outline.route().equals(source)
-                && outline.root().nested().anyMatch(step::equals)
-                && step.definition instanceof AggregateDefinition groups
-                && Boolean.parseBoolean(groups.getForceCompletionOnStop());
     }
 
     private boolean leaves(Route route) {
@@ -125,18 +87,14 @@ public final class UnawaitedWork {
     }
 
     private boolean leavesThrough(OutlineStep step, OutlineStep.Target queue) {
-        List<Route> readers = readersOf(queue);
-        boolean isAwaited = waitsForReader(step, queue)
-                || (!readers.isEmpty() && readers.stream().allMatch(this::isInNamespace));
-        return !isAwaited || readers.stream().anyMatch(this::leaves);
-    }
-
-    private List<Route> readersOf(OutlineStep.Target queue) {
         String name = nameOf(queue.uri());
-        return context.getRoutes().stream()
+        List<Route> readers = context.getRoutes().stream()
                 .filter(route -> name.equals(
                         nameOf(EndpointInspector.sourceOf(route.getEndpoint()).getEndpointUri())))
                 .toList();
+        boolean isAwaited = waitsForReader(step, queue)
+                || (!readers.isEmpty() && readers.stream().allMatch(this::isInNamespace));
+        return !isAwaited || readers.stream().anyMatch(this::leaves);
     }
 
     private static boolean waitsForReader(OutlineStep step, OutlineStep.Target queue) {
