@@ -65,6 +65,27 @@ final class StopOfDelegateIT extends LeavingLeader {
         assertThat(shared.isStopped()).isTrue();
     }
 
+    /** The work of the other namespace may be waiting for a reply from the next leader of this one. */
+    @Test
+    void aConsumerThatDoesNotPollLeavesBesideABusyNamespaceAlthoughItSendsToAQueue() throws Exception {
+        ConnectingEndpoint.addTo(a, journal::write);
+        start(r -> {
+            r.from(SOURCE).to("seda:audit");
+            r.from("seda:audit").process(journal.step("audits"));
+            r.from("master:reports:timer:report?delay=0&repeatCount=1")
+                    .process(journal.workUntil(workMayEnd, "report"));
+        });
+        awaitEntry("audits");
+        awaitEntry("report begins");
+
+        CompletableFuture<Void> stop = beginToEnd("stop");
+        awaitEndOfLease();
+
+        assertThat(journal.entries()).contains("disconnects").doesNotContain("report waited in vain");
+        workMayEnd.countDown();
+        assertThat(stop).succeedsWithin(PATIENCE);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"stopRoute", "suspendRoute", "suspend", "stop"})
     void aStopWaitsForAConsumerThatIsBeingCreated(String how) throws Exception {

@@ -29,12 +29,13 @@ enum AcceptedException {
         boolean keptSecond = partner.pauseBetween(HandOver.OLD, HandOver.NEXT).toSeconds() >= 1;
         return Stream.of(Fault.values())
                 .filter(fault -> Stream.of(values())
-                        .filter(exception -> !(closedAheadOfCamel && exception.isAvoidedByDrainOfStop()))
+                        .filter(exception ->
+                                !(closedAheadOfCamel && cell.input().polls() && exception.isAvoidedByDrainOfStop()))
                         .anyMatch(exception -> exception.admits(fault, cell, keptSecond)))
                 .toList();
     }
 
-    /** That drain waits for the poll and for all queued work before it disconnects a consumer. */
+    /** That drain waits for the poll and for all queued work before it disconnects a poller. */
     private boolean isAvoidedByDrainOfStop() {
         return this == LONG_QUEUED_WORK || this == LATE_ACKNOWLEDGEMENT;
     }

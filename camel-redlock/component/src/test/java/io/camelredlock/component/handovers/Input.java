@@ -23,6 +23,10 @@ enum Input {
     FTP,
     DURABLE_JMS;
 
+    boolean polls() {
+        return this == POLLING || this == ACKNOWLEDGING_POLL || this == FOLDER || this == FTP;
+    }
+
     boolean isReal() {
         return compareTo(FOLDER) >= 0;
     }

@@ -120,10 +120,15 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         }
     }
 
-    /** A poll may still acknowledge its item. So may a completion behind a queue, which only the whole context counts. */
+    /**
+     * A poller may still acknowledge its item in its poll, or in a completion behind a queue, which only the whole context
+     * counts. A listener does not wait for that count, because other work may need a reply from its next leader.
+     */
     private void stopUnlessNeeded() {
-        boolean isNeeded = (delegateOf(route) instanceof ScheduledPollConsumer poller && poller.isPolling())
-                || (route.getCamelContext().getInflightRepository().size() > 0 && UnawaitedWork.isShownBy(route));
+        boolean isNeeded = delegateOf(route) instanceof ScheduledPollConsumer poller
+                && (poller.isPolling()
+                        || (route.getCamelContext().getInflightRepository().size() > 0
+                                && UnawaitedWork.isShownBy(route)));
         if (!isNeeded && mayStopDelegate.getAndSet(false)) {
             delegate.stopIfSuspended();
         }
