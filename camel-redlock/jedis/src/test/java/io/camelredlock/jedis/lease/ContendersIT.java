@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.lease;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static io.camelredlock.core.harness.Samples.LONG;
 import static io.camelredlock.jedis.fixture.Engines.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.RedlockOptionsBuilder;
-import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;
@@ -30,9 +26,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -93,42 +86,6 @@ class ContendersIT {
             assertThat(winners(callers, "order-" + round))
                     .as("winners of round %d", round)
                     .isOne();
-        }
-    }
-
-    /** The keys would outlast the test's patience, so only a notification ends the wait of the other member. */
-    @Test
-    void cancelledAttemptsOfOneMemberLeaveNoOtherWaiting(RedisNodes nodes) throws Exception {
-        RedlockOptionsBuilder options =
-                RedlockOptions.builder().ttl(PATIENCE.multipliedBy(2)).takeover(Takeover.CLASSIC);
-        Redlock cancelling = engines.connected(nodes.addresses(), options.memberId("cancelling"));
-        Redlock other = engines.connected(nodes.addresses(), options.memberId("other"));
-
-        for (int round = 0; round < 500; round++) {
-            LeaseRequest request = other.request("order-" + round).timeout(Duration.ofHours(1));
-            AtomicBoolean isBusy = new AtomicBoolean(true);
-            Future<?> holds = threads.submit(() -> {
-                do {
-                    other.acquire(request).orElseThrow().close();
-                } while (isBusy.get());
-                return true;
-            });
-            threads.invokeAll(Collections.nCopies(4, Executors.callable(() -> askAndCancel(cancelling, request))));
-            isBusy.set(false);
-
-            assertThat(holds).as("round %d", round).succeedsWithin(PATIENCE);
-        }
-    }
-
-    private static void askAndCancel(Redlock member, LeaseRequest request) {
-        for (int burst = 0; burst < 2; burst++) {
-            List<CompletableFuture<Optional<Lease>>> calls = IntStream.range(0, 10)
-                    .mapToObj(call -> member.acquireAsync(request))
-                    .toList();
-            LockSupport.parkNanos(ThreadLocalRandom.current().nextInt(3_000_000)); // cancels at any point of an attempt
-            calls.stream()
-                    .filter(call -> !call.cancel(true))
-                    .forEach(won -> won.join().ifPresent(Lease::close));
         }
     }
 

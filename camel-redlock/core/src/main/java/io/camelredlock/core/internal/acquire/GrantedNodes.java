@@ -220,23 +220,13 @@ final class GrantedNodes {
             return lease.giveBack().handle((release, unreachable) -> true);
         }
         // Contenders that saw a quorum of our keys wait for a release, and they also see keys whose grants we never
-        // heard of. They cannot tell these keys from those of this member's other attempts.
+        // heard of.
         // Otherwise we wake nobody, because contenders that wake each other split the votes again.
         BitSet granted = mayHaveGranted();
-        Command undo =
-                command(nodes.quorum().isReachedBy(granted, takenByThisMember()) ? Verb.RELEASE : Verb.UNDO, List.of());
+        Command undo = command(nodes.quorum().isReachedBy(granted) ? Verb.RELEASE : Verb.UNDO, List.of());
         granted.stream().forEach(node -> nodes.send(node, undo));
         LOG.debug("{} not acquired: {}", request.resources(), votes.list());
         return CompletableFuture.completedFuture(true);
-    }
-
-    private BitSet takenByThisMember() {
-        String member = nodes.options().memberId();
-        BitSet taken = new BitSet();
-        votes.each(
-                Vote.Kind.HELD,
-                (vote, node) -> taken.set(node, member.equals(vote.answer().holder())));
-        return taken;
     }
 
     /** The nodes that may have granted. Silence and errors do not rule that out; a refusal does. */

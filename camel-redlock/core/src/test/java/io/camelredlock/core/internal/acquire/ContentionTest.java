@@ -3,11 +3,13 @@ package io.camelredlock.core.internal.acquire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Command;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.Token;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
@@ -69,6 +71,30 @@ class ContentionTest {
 
         strict.pass(TTL.plusMillis(200));
         assertThat(all).allMatch(lease -> lease.getNow(Optional.empty()).isPresent());
+    }
+
+    /** Each attempt gets the third node. If it notified the waiters when it gives that back, the caller would use up its retries. */
+    @Test
+    void aWaiterDoesNotWakeItselfWhileItsMemberHoldsABareQuorum() {
+        Command grant = new Command(
+                Verb.ACQUIRE,
+                List.of(Resource.lock("orders")),
+                List.of(new Token("held")),
+                TTL.toMillis(),
+                List.of(),
+                "a");
+        cluster.servers().subList(0, 2).forEach(server -> server.execute(grant));
+
+        CompletableFuture<Optional<Lease>> waiter = a.redlock()
+                .acquireAsync(a.redlock()
+                        .request("orders")
+                        .timeout(TTL.multipliedBy(2))
+                        .retryCount(3));
+        cluster.pass(TTL.dividedBy(2));
+
+        assertThat(waiter).isNotDone();
+        assertThat(cluster.servers().get(2).count(Verb.UNDO)).isPositive();
+        assertThat(cluster.servers().get(2).count(Verb.RELEASE)).isZero();
     }
 
     @Test
