@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The fail-over check shows a node's warning. */
+/** The fail-over check shows a node's warning. A node that wraps ours may give it only at the end of its remark. */
 final class FailoverWarningTest {
 
     private record WarningNode(Node link, String remark, String failoverWarning) implements ForwardingNode {
@@ -28,7 +28,11 @@ final class FailoverWarningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"it evicts keys, the proxy is slow, the proxy is slow", "it evicts keys, '',"})
+    @CsvSource({
+        "it evicts keys, the proxy is slow, the proxy is slow",
+        "it evicts keys; if its name moves it is lost, '', if its name moves it is lost",
+        "it evicts keys, '',"
+    })
     void onlyTheWarningIsShown(String remark, String warning, String shown) {
         ModelCluster cluster = new ModelCluster(1);
         Node node = new WarningNode(cluster.member("a").links().get(0), remark, warning);
