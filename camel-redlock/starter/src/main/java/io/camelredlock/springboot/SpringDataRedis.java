@@ -15,7 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringBootVersion;
-import org.springframework.boot.autoconfigure.data.redis.RedisProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.ssl.SslBundle;
@@ -62,17 +61,11 @@ record SpringDataRedis(
 
     record Ssl(@Nullable Boolean enabled, @Nullable String bundle) {
 
+        /** An empty name turns TLS on in Spring Boot 3 only. */
         boolean used() {
             boolean isNamed = hasLength(bundle)
-                    || (bundle != null && SpringBootVersion.getVersion().startsWith("3.") && isOnForEmptyName());
+                    || (bundle != null && SpringBootVersion.getVersion().startsWith("3."));
             return enabled == null ? isNamed : enabled;
-        }
-
-        /** An empty name turns TLS on in Spring Boot 3.5.10, but not in 3.5.16. Spring Boot 4 lacks this class. */
-        private static boolean isOnForEmptyName() {
-            RedisProperties.Ssl ofBoot = new RedisProperties.Ssl();
-            ofBoot.setBundle("");
-            return ofBoot.isEnabled();
         }
 
         Optional<SslBundle> find(ObjectProvider<SslBundles> bundles) {

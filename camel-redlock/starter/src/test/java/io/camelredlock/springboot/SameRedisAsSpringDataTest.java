@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.ssl.SslBundle;
@@ -72,7 +73,7 @@ final class SameRedisAsSpringDataTest {
                 "host=r1 username=default password=",
                 "host=r1 ssl.bundle=redis",
                 "host=r1 ssl.bundle=redis ssl.enabled=false",
-                "host=r1 ssl.bundle=",
+                "host=r1 ssl.bundle= ssl.enabled=false",
                 "host=r1 ssl.bundle= ssl.enabled=true",
                 "url=redis://r1:7000 host=ignored port=1 database=0",
                 "url=redis://[::1]:7000/",
@@ -95,6 +96,19 @@ final class SameRedisAsSpringDataTest {
         with(settings).run(context -> assertThat(ours(context)).isEqualTo(springData(context)));
 
         assertThat(warnings()).isEmpty();
+    }
+
+    /** Spring Data turns TLS on for it in Spring Boot 3.5.10, but not in 3.5.16. Following that would drop TLS without a word. */
+    @Test
+    void anEmptyBundleNameTurnsTlsOnInEverySpringBoot3() {
+        boolean isBoot3 = SpringBootVersion.getVersion().startsWith("3.");
+
+        with("host=r1 ssl.bundle=")
+                .run(context -> assertThat(ours(context).nodes())
+                        .isEqualTo(
+                                isBoot3
+                                        ? "rediss://r1:6379"
+                                        : springData(context).nodes()));
     }
 
     static Stream<Map<String, ?>> details() {
