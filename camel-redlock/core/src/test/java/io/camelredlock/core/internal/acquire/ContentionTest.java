@@ -76,14 +76,12 @@ class ContentionTest {
     /** Each attempt gets the third node. If it notified the waiters when it gives that back, the caller would use up its retries. */
     @Test
     void aWaiterDoesNotWakeItselfWhileItsMemberHoldsABareQuorum() {
-        Command grant = new Command(
-                Verb.ACQUIRE,
-                List.of(Resource.lock("orders")),
-                List.of(new Token("held")),
-                TTL.toMillis(),
-                List.of(),
-                "a");
-        cluster.servers().subList(0, 2).forEach(server -> server.execute(grant));
+        Resource orders = Resource.lock("orders");
+        Command ofRival = new Command(Verb.ACQUIRE, List.of(orders), List.of(new Token("rival")), 50, List.of(), "b");
+        cluster.servers().get(2).execute(ofRival);
+        assertThat(cluster.await(a.redlock().acquireAsync(a.redlock().request("orders")), TTL))
+                .isPresent();
+        cluster.pass(Duration.ofMillis(100));
 
         CompletableFuture<Optional<Lease>> waiter = a.redlock()
                 .acquireAsync(a.redlock()
