@@ -58,7 +58,7 @@ enum AcceptedException {
                         && fault == Fault.LOST;
             case LATE_ACKNOWLEDGEMENT -> cell.input() == Input.ACKNOWLEDGING_POLL && fault != Fault.LOST;
             case NOT_SUSPENDABLE ->
-                (cell.input() == Input.NOT_SUSPENDABLE || cell.input() == Input.NEVER_REDELIVERING)
+                !cell.input().isSuspendable()
                         && switch (fault) {
                             case DONE_TWICE -> true;
                             case LOST -> flow.worksAfterAcknowledgement() || cell.input() == Input.NEVER_REDELIVERING;

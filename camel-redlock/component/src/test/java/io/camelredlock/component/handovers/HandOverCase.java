@@ -30,7 +30,13 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
     private boolean exists() {
         if (!isMaster && flow == Flow.SEDA_IN_NAMESPACE) {
             // At the other events Camel's policy stops its routes in any order, and may wait for its time-out.
-            return !input.isReal() && event != Event.STOP_VIEW && event != Event.RESIGN && event != Event.DISABLE;
+            // Before a move, that is harmless only if the sender has been suspended.
+            boolean isFedDuringMove = event == Event.BALANCE && !input.isSuspendable();
+            return !input.isReal()
+                    && event != Event.STOP_VIEW
+                    && event != Event.RESIGN
+                    && event != Event.DISABLE
+                    && !isFedDuringMove;
         }
         return switch (input) {
             case FOLDER -> flow == Flow.PARALLEL_SPLIT || flow == Flow.SEDA;

@@ -27,6 +27,10 @@ enum Input {
         return this == POLLING || this == ACKNOWLEDGING_POLL || this == FOLDER || this == FTP;
     }
 
+    boolean isSuspendable() {
+        return this != NOT_SUSPENDABLE && this != NEVER_REDELIVERING;
+    }
+
     boolean isReal() {
         return compareTo(FOLDER) >= 0;
     }
