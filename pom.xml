@@ -55,7 +55,6 @@
     <!-- The JVMs that share the unit tests of a module, and those that share its integration tests. -->
     <unit.forks>1</unit.forks>
     <it.forks>1</it.forks>
-    <jedis.forks>3</jedis.forks>
     <!-- No test can hang the build. The limit of a fork, in seconds, covers what JUnit cannot time out. -->
     <test.timeout>5 m</test.timeout>
     <fork.timeout>1200</fork.timeout>

@@ -732,7 +732,7 @@
     <profile>
       <id>jedis</id>
       <properties>
-        <it.forks>${jedis.forks}</it.forks>
+        <it.forks>3</it.forks>
         <suite>jedis</suite>
         <suite.artifact>redlock-jedis</suite.artifact>
         <compatibility.skip>false</compatibility.skip>

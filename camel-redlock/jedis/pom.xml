@@ -15,7 +15,7 @@
 
   <properties>
     <!-- These tests mostly wait for leases to expire. -->
-    <it.forks>${jedis.forks}</it.forks>
+    <it.forks>3</it.forks>
   </properties>
 
   <dependencies>
