@@ -125,19 +125,17 @@ final class TurnsIT extends OneLockContext {
     void aHolderThatWaitsToTheEndFiresNoSignalAndGetsNoWarning() throws Exception {
         Processor bean = use((lease, signal) -> leases.add(lease) && !signal.isAborted());
         startRoutes(r -> {
-            r.from("direct:start")
+            ProcessorDefinition<?> parallel = r.from("direct:start")
                     .to(step)
                     .to(InOut, QUEUE)
                     .to("direct:parts")
                     .multicast()
                     .parallelProcessing()
-                    .shareUnitOfWork()
-                    .to("direct:parts", "direct:parts");
-            r.from("direct:parts")
-                    .split(r.constant("a,b"), ",")
-                    .shareUnitOfWork()
-                    .to(step)
-                    .process(bean);
+                    .shareUnitOfWork();
+            // Parallel parts share Camel's stack of routes, so a split in a route that they call fails now and then.
+            for (ProcessorDefinition<?> parent : List.of(r.from("direct:parts"), parallel, parallel)) {
+                parent.split(r.constant("a,b"), ",").shareUnitOfWork().to(step).process(bean);
+            }
             r.from(QUEUE).process(bean);
         });
 
