@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.LeavingLeader;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.apache.camel.processor.aggregate.GroupedBodyAggregationStrategy;
@@ -13,6 +14,7 @@ import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 import org.apache.camel.support.service.ServiceHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,6 +84,27 @@ final class StopOfDelegateIT extends LeavingLeader {
         awaitEndOfLease();
 
         assertThat(journal.entries()).contains("disconnects").doesNotContain("report waited in vain");
+        workMayEnd.countDown();
+        assertThat(stop).succeedsWithin(PATIENCE);
+    }
+
+    /** The poller cannot tell that work from its own completion behind the queue, so it waits only a short time. */
+    @Test
+    void aPollerLeavesBesideABusyNamespaceAlthoughItSendsToAQueue(@TempDir Path inbox) throws Exception {
+        start(r -> {
+            r.from("master:orders:file:" + inbox + "?sendEmptyMessageWhenIdle=true&delay=60000")
+                    .to("seda:audit");
+            r.from("seda:audit").process(journal.step("audits"));
+            r.from("master:reports:timer:report?delay=0&repeatCount=1")
+                    .process(journal.workUntil(workMayEnd, "report"));
+        });
+        awaitEntry("audits");
+        awaitEntry("report begins");
+
+        CompletableFuture<Void> stop = beginToEnd("stop");
+        awaitEndOfLease();
+
+        assertThat(journal.entries()).doesNotContain("report waited in vain");
         workMayEnd.countDown();
         assertThat(stop).succeedsWithin(PATIENCE);
     }

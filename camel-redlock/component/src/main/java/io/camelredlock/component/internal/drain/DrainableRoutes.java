@@ -145,9 +145,9 @@ public final class DrainableRoutes implements DrainableWork {
     }
 
     @Override
-    public void stopConsumers() {
+    public void stopConsumers(long nowNanos) {
         for (MasterRouteShutdown master : connected) {
-            master.stopDelegate(threads);
+            master.stopDelegate(threads, nowNanos);
         }
     }
 

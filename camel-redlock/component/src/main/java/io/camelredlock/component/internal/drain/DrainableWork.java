@@ -22,8 +22,8 @@ public interface DrainableWork {
     /** Reads whether the work has ended, and no more can begin. */
     RouteWorkSnapshot read();
 
-    /** Begins to stop the suspended consumers that no listener will stop. Call it only when the work has ended. */
-    default void stopConsumers() {}
+    /** Begins to stop the suspended consumers that no listener will stop. Call it repeatedly, and only when the work has ended. */
+    default void stopConsumers(long nowNanos) {}
 
     /** Whether a consumer may still have its connection, although it starts no work. */
     default boolean isConnected() {

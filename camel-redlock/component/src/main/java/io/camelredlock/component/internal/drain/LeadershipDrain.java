@@ -286,7 +286,7 @@ public final class LeadershipDrain {
 
     /** A partner may allow only one connection, so the lease is not released while a consumer may have one. */
     private void stopConsumers() {
-        work.stopConsumers();
+        work.stopConsumers(around.nanos());
         if (Duration.ofNanos(around.nanos() - quietSinceNanos).compareTo(around.shutdownTimeout()) > 0) {
             end(false);
         }

@@ -5,6 +5,8 @@ import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteStopState;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +16,7 @@ import org.apache.camel.Service;
 import org.apache.camel.ShutdownRoute;
 import org.apache.camel.ShutdownRunningTask;
 import org.apache.camel.cluster.CamelClusterView;
+import org.apache.camel.spi.InflightRepository;
 import org.apache.camel.spi.ShutdownAware;
 import org.apache.camel.support.ScheduledPollConsumer;
 import org.apache.camel.support.service.ServiceHelper;
@@ -28,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MasterRouteShutdown implements Service, ShutdownAware {
 
+    /** Long enough for the few round trips in which a completion moves a remote file. */
+    private static final Duration WAIT_FOR_QUEUED_COMPLETION = Duration.ofSeconds(2);
+
     private final Route route;
     private final Consumer master;
     private final ShutdownRoute configured;
@@ -36,6 +42,9 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     private final AtomicBoolean mayStopDelegate = new AtomicBoolean();
     private final CoalescingTask earlyStop =
             new CoalescingTask("stop the consumer of a master: route", this::stopUnlessNeeded);
+
+    private volatile @Nullable Long drainedNanos;
+    private volatile boolean mayAwaitCompletion;
 
     /** Whether a {@code MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
     private volatile boolean retrying;
@@ -107,6 +116,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     /** Closes the input of the route, because its context stops. */
     public void contextStops() {
         input.setStopping(true);
+        drainedNanos = null;
         mayStopDelegate.set(true);
     }
 
@@ -114,21 +124,23 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
      * Begins to stop the suspended delegate of a drained route, if the context stops. camel-master then hears of no loss, and
      * Camel would stop the delegate only when the routes of all namespaces have drained.
      */
-    void stopDelegate(Executor threads) {
+    void stopDelegate(Executor threads, long nowNanos) {
         if (mayStopDelegate.get()) {
+            long since = Objects.requireNonNullElse(drainedNanos, nowNanos);
+            drainedNanos = since;
+            mayAwaitCompletion = nowNanos - since < WAIT_FOR_QUEUED_COMPLETION.toNanos();
             earlyStop.signal(threads);
         }
     }
 
     /**
      * A poller may still acknowledge its item in its poll, or in a completion behind a queue, which only the whole context
-     * counts. A listener does not wait for that count, because other work may need a reply from its next leader.
+     * counts. That count includes work that may need a reply from this namespace's next leader, so the wait for it is short.
      */
     private void stopUnlessNeeded() {
+        InflightRepository running = route.getCamelContext().getInflightRepository();
         boolean isNeeded = delegateOf(route) instanceof ScheduledPollConsumer poller
-                && (poller.isPolling()
-                        || (route.getCamelContext().getInflightRepository().size() > 0
-                                && UnawaitedWork.isShownBy(route)));
+                && (poller.isPolling() || (mayAwaitCompletion && running.size() > 0 && UnawaitedWork.isShownBy(route)));
         if (!isNeeded && mayStopDelegate.getAndSet(false)) {
             delegate.stopIfSuspended();
         }
