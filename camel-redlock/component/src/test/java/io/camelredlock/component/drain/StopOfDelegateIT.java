@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.LeavingLeader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.apache.camel.processor.aggregate.GroupedBodyAggregationStrategy;
@@ -67,33 +68,27 @@ final class StopOfDelegateIT extends LeavingLeader {
         assertThat(shared.isStopped()).isTrue();
     }
 
-    /** The work of the other namespace may be waiting for a reply from the next leader of this one. */
     @Test
     void aConsumerThatDoesNotPollLeavesBesideABusyNamespaceAlthoughItSendsToAQueue() throws Exception {
         ConnectingEndpoint.addTo(a, journal::write);
-        start(r -> {
-            r.from(SOURCE).to("seda:audit");
-            r.from("seda:audit").process(journal.step("audits"));
-            r.from("master:reports:timer:report?delay=0&repeatCount=1")
-                    .process(journal.workUntil(workMayEnd, "report"));
-        });
-        awaitEntry("audits");
-        awaitEntry("report begins");
 
-        CompletableFuture<Void> stop = beginToEnd("stop");
-        awaitEndOfLease();
-
-        assertThat(journal.entries()).contains("disconnects").doesNotContain("report waited in vain");
-        workMayEnd.countDown();
-        assertThat(stop).succeedsWithin(PATIENCE);
+        assertThat(entriesAtReleaseBesideReport(SOURCE))
+                .contains("disconnects")
+                .doesNotContain("report waited in vain");
     }
 
-    /** The poller cannot tell that work from its own completion behind the queue, so it waits only a short time. */
+    /** The poller cannot tell the report from its own completion behind the queue, so it waits only a short time. */
     @Test
     void aPollerLeavesBesideABusyNamespaceAlthoughItSendsToAQueue(@TempDir Path inbox) throws Exception {
+        String poller = "master:orders:file:" + inbox + "?sendEmptyMessageWhenIdle=true&delay=60000";
+
+        assertThat(entriesAtReleaseBesideReport(poller)).doesNotContain("report waited in vain");
+    }
+
+    /** Stops the context during a report of another namespace, which may be waiting for a reply from the next leader of this one. */
+    private List<String> entriesAtReleaseBesideReport(String source) throws Exception {
         start(r -> {
-            r.from("master:orders:file:" + inbox + "?sendEmptyMessageWhenIdle=true&delay=60000")
-                    .to("seda:audit");
+            r.from(source).to("seda:audit");
             r.from("seda:audit").process(journal.step("audits"));
             r.from("master:reports:timer:report?delay=0&repeatCount=1")
                     .process(journal.workUntil(workMayEnd, "report"));
@@ -104,9 +99,10 @@ final class StopOfDelegateIT extends LeavingLeader {
         CompletableFuture<Void> stop = beginToEnd("stop");
         awaitEndOfLease();
 
-        assertThat(journal.entries()).doesNotContain("report waited in vain");
+        List<String> entries = List.copyOf(journal.entries());
         workMayEnd.countDown();
         assertThat(stop).succeedsWithin(PATIENCE);
+        return entries;
     }
 
     @ParameterizedTest
