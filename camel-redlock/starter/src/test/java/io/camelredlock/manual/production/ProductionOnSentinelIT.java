@@ -119,6 +119,8 @@ final class ProductionOnSentinelIT {
     }
 
     private void keepsTermsThroughAPlannedFailOver() throws Exception {
+        // The manual's first step. Until the members have read the roll again, a roll call would miss the one that has stopped.
+        underLoad().during(Duration.ofSeconds(5)).until(() -> true);
         List<String> terms = terms();
         RedisNode master = nodes.replication().master(0);
         FailOverScript script = FailOverScript.start(
