@@ -119,7 +119,7 @@ final class ProductionOnSentinelIT {
     }
 
     private void keepsTermsThroughAPlannedFailOver() throws Exception {
-        // The manual's first step. Until the members have read the roll again, a roll call would miss the one that has stopped.
+        // As the manual says: a roll call would miss a member that has only just stopped.
         underLoad().during(Duration.ofSeconds(5)).until(() -> true);
         List<String> terms = terms();
         RedisNode master = nodes.replication().master(0);
