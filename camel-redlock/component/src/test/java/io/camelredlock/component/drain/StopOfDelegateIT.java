@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.apache.camel.Consumer;
+import org.apache.camel.Endpoint;
 import org.apache.camel.processor.aggregate.GroupedBodyAggregationStrategy;
+import org.apache.camel.support.DefaultPollingConsumerPollStrategy;
 import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 import org.apache.camel.support.service.ServiceHelper;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +86,24 @@ final class StopOfDelegateIT extends LeavingLeader {
         String poller = "master:orders:file:" + inbox + "?sendEmptyMessageWhenIdle=true&delay=60000";
 
         assertThat(entriesAtReleaseBesideReport(poller)).doesNotContain("report waited in vain");
+    }
+
+    /** An idle source may keep a poll open for long, as Telegram does for 30 s. */
+    @Test
+    void aPollerLeavesBesideABusyNamespaceAlthoughItsPollGoesOn() throws Exception {
+        a.context.getRegistry().bind("longPoll", new DefaultPollingConsumerPollStrategy() {
+            @Override
+            public void commit(Consumer consumer, Endpoint endpoint, int polledMessages) {
+                try {
+                    workMayEnd.await();
+                } catch (InterruptedException stopped) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        });
+
+        assertThat(entriesAtReleaseBesideReport("master:orders:scheduler:inbox?pollStrategy=#longPoll"))
+                .doesNotContain("report waited in vain");
     }
 
     /** Stops the context during a report of another namespace, which may be waiting for a reply from the next leader of this one. */

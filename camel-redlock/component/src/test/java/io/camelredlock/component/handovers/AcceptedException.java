@@ -35,7 +35,7 @@ enum AcceptedException {
                 .toList();
     }
 
-    /** That drain waits for the poll, for unclustered queues and for a short acknowledgement before it disconnects a poller. */
+    /** That drain waits for unclustered queues and for a short acknowledgement before it disconnects a poller. */
     private boolean isAvoidedByDrainOfStop() {
         return this == LONG_QUEUED_WORK || this == LATE_ACKNOWLEDGEMENT;
     }

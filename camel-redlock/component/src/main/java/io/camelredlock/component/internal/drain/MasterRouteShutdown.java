@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MasterRouteShutdown implements Service, ShutdownAware {
 
-    /** Long enough for the few round trips in which a completion moves a remote file. */
-    private static final Duration WAIT_FOR_QUEUED_COMPLETION = Duration.ofSeconds(2);
+    /** Camel's own stop looks at its exchanges once a second, so it leaves an acknowledgement no more time. */
+    private static final Duration WAIT_FOR_ACKNOWLEDGEMENT = Duration.ofSeconds(1);
 
     private final Route route;
     private final Consumer master;
@@ -44,7 +44,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
             new CoalescingTask("stop the consumer of a master: route", this::stopUnlessNeeded);
 
     private volatile @Nullable Long drainedNanos;
-    private volatile boolean mayAwaitCompletion;
+    private volatile boolean mayAwaitAcknowledgement;
 
     /** Whether a {@code MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
     private volatile boolean retrying;
@@ -128,19 +128,20 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         if (mayStopDelegate.get()) {
             long since = Objects.requireNonNullElse(drainedNanos, nowNanos);
             drainedNanos = since;
-            mayAwaitCompletion = nowNanos - since < WAIT_FOR_QUEUED_COMPLETION.toNanos();
+            mayAwaitAcknowledgement = nowNanos - since < WAIT_FOR_ACKNOWLEDGEMENT.toNanos();
             earlyStop.signal(threads);
         }
     }
 
     /**
      * A poller may still acknowledge its item in its poll, or in a completion behind a queue, which only the whole context
-     * counts. That count includes work that may need a reply from this namespace's next leader, so the wait for it is short.
+     * counts. The poll may also be idle, and the counted work may need a reply from the next leader, so the wait is short.
      */
     private void stopUnlessNeeded() {
         InflightRepository running = route.getCamelContext().getInflightRepository();
-        boolean isNeeded = delegateOf(route) instanceof ScheduledPollConsumer poller
-                && (poller.isPolling() || (mayAwaitCompletion && running.size() > 0 && UnawaitedWork.isShownBy(route)));
+        boolean isNeeded = mayAwaitAcknowledgement
+                && delegateOf(route) instanceof ScheduledPollConsumer poller
+                && (poller.isPolling() || (running.size() > 0 && UnawaitedWork.isShownBy(route)));
         if (!isNeeded && mayStopDelegate.getAndSet(false)) {
             delegate.stopIfSuspended();
         }
