@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** The rows of the manual's table of exceptions, and what each lets a partner see. */
 enum AcceptedException {
     LONG_QUEUED_WORK("`master:` sends to a queue outside the namespace, and that work takes over a second"),
+    ITEM_LEAVES_QUEUE("a queue's route is behind `master:`"),
     QUEUE_UNDER_POLICY("a route with `ClusteredRoutePolicy` sends to a queue outside the namespace"),
     QUEUE_STOPS_FIRST("both ends of a queue have `ClusteredRoutePolicy`"),
     PARALLEL_ON_COMPLETION("`onCompletion` with `parallelProcessing`"),
@@ -45,6 +46,7 @@ enum AcceptedException {
         boolean outlivesLease = flow.leavesNamespace() && fault != Fault.LOST;
         return switch (this) {
             case LONG_QUEUED_WORK -> cell.isMaster() && outlivesLease && keptSecond;
+            case ITEM_LEAVES_QUEUE -> false; // HandOverCase avoids that moment
             case QUEUE_UNDER_POLICY -> !cell.isMaster() && outlivesLease;
             case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE -> false; // HandOverCase leaves these cases out
             case PARALLEL_ON_COMPLETION ->

@@ -53,7 +53,18 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
                 || (input == Input.ACKNOWLEDGING_POLL && flow == Flow.SAME_THREAD)) {
             return Act.READ; // at the other moment, the drain has no part in the outcome
         }
-        return (diagonal() + Samples.SEED) % 2 == 0 ? Act.READ : Act.ACKNOWLEDGE;
+        Act early = mayOverlookQueuedItem() ? Act.WORK : Act.READ;
+        return (diagonal() + Samples.SEED) % 2 == 0 ? early : Act.ACKNOWLEDGE;
+    }
+
+    /**
+     * At these events Camel trusts a single count, which right after a read can miss the item, as {@code ItemLeavingQueueIT} shows.
+     * To admit that fault here would also excuse a stop that never waits for the queue.
+     */
+    private boolean mayOverlookQueuedItem() {
+        return isMaster
+                && flow == Flow.SEDA_IN_NAMESPACE
+                && (event == Event.STOP_CONTEXT || event == Event.SUSPEND_CONTEXT || event == Event.STOP_ROUTE);
     }
 
     boolean hasThreeNodes() {
