@@ -25,7 +25,7 @@ final class ItemLeavingQueueIT extends LeavingLeader {
     private final CompletableFuture<Exchange> taken = new CompletableFuture<>();
 
     @ParameterizedTest
-    @ValueSource(strings = {"stop", "suspend", "resign"})
+    @ValueSource(strings = {"stop", "suspend", "disable"})
     void behindMasterTheItemIsOverlookedAndFails(String how) throws Exception {
         Exchange item = stallItem(QUEUE, "master:orders:" + QUEUE);
 
@@ -39,7 +39,7 @@ final class ItemLeavingQueueIT extends LeavingLeader {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stop", "suspend", "resign"})
+    @ValueSource(strings = {"stop", "suspend", "disable"})
     void aWaitingSenderKeepsTheLeaseUntilTheItemIsDone(String how) throws Exception {
         stallItem(QUEUE + "&waitForTaskToComplete=Always&timeout=0", QUEUE);
 
