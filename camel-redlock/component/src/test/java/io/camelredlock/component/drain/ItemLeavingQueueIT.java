@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.Exchange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,12 +56,17 @@ final class ItemLeavingQueueIT extends LeavingLeader {
 
     private Exchange stallItem(String target, String source) throws Exception {
         a.context.getRegistry().bind("stalling", new StallingQueue());
+        AtomicBoolean hasItem = new AtomicBoolean();
         start(r -> {
-            r.from("master:orders:timer:item?delay=0&period=3600000")
+            r.from("master:orders:timer:item?delay=0&period=100")
                     .routeId("work")
+                    .filter(tick -> hasItem.getAndSet(false))
                     .to(target);
-            r.from(source).process(journal.step("saves"));
+            r.from(source).routeId("queue").process(journal.step("saves"));
         });
+        // On Camel 4.14, a queue behind master: may not exist before its consumer starts.
+        await("the queue").atMost(PATIENCE).until(() -> source.equals(QUEUE) || a.consumes("queue"));
+        hasItem.set(true);
         return taken.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
