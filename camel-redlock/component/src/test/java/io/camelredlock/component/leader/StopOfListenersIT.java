@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.camel.Endpoint;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.util.function.ThrowingRunnable;
@@ -82,13 +81,11 @@ final class StopOfListenersIT extends TwoMembers {
         RouteBuilder.addRoutes(
                 a.context, routes -> routes.from("direct:work").routeId("work").log("work"));
         a.start();
-        // The stop can miss an endpoint that Camel is just registering, as the manual says.
-        Endpoint work = a.context.getEndpoint("direct:work?timeout=3600000");
         onLoss("orders", () -> {
             switch (call) {
                 case "stopRoute" -> a.context.getRouteController().stopRoute("work");
                 case "stop" -> a.context.stop();
-                default -> a.context.createProducerTemplate().sendBody(work, "lost");
+                default -> a.context.createProducerTemplate().sendBody("direct:work?timeout=3600000", "lost");
             }
         });
 

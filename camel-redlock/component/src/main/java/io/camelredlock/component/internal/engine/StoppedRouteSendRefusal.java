@@ -34,6 +34,9 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
      */
     private volatile List<Endpoint> earlier = List.of();
 
+    /** Those that Camel has announced during the stop. It lists them only afterwards, perhaps after the refusal has begun. */
+    private final Queue<Endpoint> announced = new ConcurrentLinkedQueue<>();
+
     private volatile boolean refusing;
 
     @Override
@@ -48,10 +51,14 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
     @Override
     public void onContextStarted(CamelContext context) {
         earlier = List.of();
+        announced.clear();
     }
 
     @Override
     public void onEndpointAdd(Endpoint endpoint) {
+        if (isDirect(endpoint) && endpoint.getCamelContext().isStopping()) {
+            announced.add(endpoint);
+        }
         if (refusing) {
             refuseAt(endpoint);
         }
@@ -63,6 +70,7 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
             if (context.isStopping()) {
                 refusing = true;
                 earlier.forEach(this::refuseAt);
+                announced.forEach(this::refuseAt);
                 context.getEndpoints().forEach(this::refuseAt);
             }
             wait.run();
