@@ -2,17 +2,24 @@
 package io.camelredlock.component.fitness;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.cluster.CamelClusterEventListener;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A JMS consumer does not stop while its exchange hangs, so its member cannot start that route in a later term. */
 @Tag("slow")
@@ -64,6 +71,59 @@ final class HungStopIT extends WatchedMembers {
         admin.abandon("orders");
 
         await().atMost(PATIENCE).until(() -> journal.count("other") == 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLoneMemberLeadsAgainAfterALostLeaseWheneverNoOtherIsListed(Setup setup, RedisNodes nodes) throws Exception {
+        use(setup);
+        AtomicBoolean onDuty = leadAgainAfterOutage(nodes);
+
+        startPolling(b);
+
+        awaitEntry("b");
+        assertThat(onDuty).isFalse();
+        assertThat(losses).last().asString().contains("has not stopped since an earlier term");
+        b.close();
+        await().atMost(PATIENCE).untilTrue(onDuty);
+    }
+
+    @Test
+    void aLoneMemberWhoseStopHasEndedConsumesAndKeepsItsTerm(RedisNodes nodes) throws Exception {
+        leadAgainAfterOutage(nodes);
+        workMayEnd.countDown();
+        a.context.createProducerTemplate().sendBody(queue, "8");
+        await().atMost(PATIENCE).until(() -> journal.count("a hangs") > 1);
+
+        startPolling(b);
+
+        await().atMost(PATIENCE).until(() -> a.peek("orders").getMembers().size() == 2);
+        assertKeepsLease(3);
+    }
+
+    @Test
+    void aStopThatHangsUnderItsOwnLeaseKeepsThatLease() throws Exception {
+        use(Setup.POLICY);
+        hangInConsumer(0);
+        startPolling(b);
+
+        admin.disable("orders");
+        assertKeepsLease(3);
+        admin.enable("orders");
+        assertKeepsLease(3);
+    }
+
+    /** Returns what a listener of the application has last heard. */
+    private AtomicBoolean leadAgainAfterOutage(RedisNodes nodes) throws Exception {
+        hangInConsumer(0);
+        AtomicBoolean onDuty = new AtomicBoolean();
+        a.view("orders").addEventListener((CamelClusterEventListener.Leadership)
+                (view, leader) -> onDuty.set(view.getLocalMember().isLeader()));
+        nodes.forEach(RedisNode::freeze);
+        await("the stop counts as hung").during(TestMember.TTL).atMost(PATIENCE).untilFalse(onDuty);
+        nodes.forEach(RedisNode::thaw);
+        await().atMost(PATIENCE).untilTrue(onDuty);
+        return onDuty;
     }
 
     private boolean hasNoLease() {

@@ -31,6 +31,8 @@ public interface FitnessPort {
     /** The other member that leads, as far as this one knows. */
     Optional<String> otherLeader();
 
+    boolean hasOtherMembers();
+
     /** Whether another member is listed, and no move has been called off a short while ago. */
     boolean mayMove();
 
@@ -49,4 +51,7 @@ public interface FitnessPort {
 
     /** Steps down, drains, and competes again after the pause. Has no effect unless this member leads. */
     void resign(Duration pause);
+
+    /** Tells the listeners of a running drain, and leaves the lease to expire. */
+    void abandonDrain();
 }

@@ -76,6 +76,7 @@ public final class LeaderFitness {
     private volatile long watchedTerm;
 
     private volatile long stopBeganNanos;
+    private volatile boolean stopOutlastsLease;
     private volatile boolean cannotStart;
 
     /** The route that has failed longest comes first. */
@@ -168,18 +169,32 @@ public final class LeaderFitness {
         return cannotStart ? BalancerCommand.OBSERVE : command;
     }
 
-    /** A consumer whose stop hangs cannot start again, and nothing would take a new term away from this member. */
+    /**
+     * A consumer whose stop hangs cannot start again, so a new term would keep its route from the other members. A lone member
+     * that has merely lost its lease leads all the same, for the sake of its listeners, until another member is listed.
+     */
     private void followStopOfRoute(boolean leads, long now) {
-        if (leads || !election.isOnlyRouteStopping()) {
+        boolean hasLease = election.term() != 0;
+        boolean stops = (!leads || stopOutlastsLease) && election.isOnlyRouteStopping();
+        stopOutlastsLease = stops && (stopOutlastsLease || !hasLease);
+        if (!stops) {
             stopBeganNanos = now;
         }
-        boolean hangs = now - stopBeganNanos > HUNG_STOP.toNanos() && election.term() == 0;
-        if (hangs && !cannotStart) {
+        boolean standsAside = stopOutlastsLease
+                && now - stopBeganNanos > HUNG_STOP.toNanos()
+                && (hasLeftWork() || election.hasOtherMembers());
+        if (standsAside && hasLease && (leads || election.isDraining())) {
+            String reason = "because the consumer of its route has not stopped since an earlier term";
+            hang = new Hang(election.term(), reason, now, new HungWork(election));
+            election.resign(PAUSE);
+            election.abandonDrain();
+        }
+        if (standsAside && !cannotStart) {
             LOG.info(
                     "This member does not compete for '{}' until the consumer of its route has stopped. Restart this member if that stop never ends",
                     name());
         }
-        cannotStart = hangs;
+        cannotStart = standsAside;
     }
 
     private void lookForFailures() {

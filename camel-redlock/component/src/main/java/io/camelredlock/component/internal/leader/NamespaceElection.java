@@ -496,7 +496,12 @@ public final class NamespaceElection implements ElectionHandle {
 
         @Override
         public boolean mayMove() {
-            return machine.mayMove() && member.members().stream().anyMatch(id -> !id.equals(member.id()));
+            return machine.mayMove() && hasOtherMembers();
+        }
+
+        @Override
+        public boolean hasOtherMembers() {
+            return member.members().stream().anyMatch(id -> !id.equals(member.id()));
         }
 
         @Override
@@ -519,6 +524,11 @@ public final class NamespaceElection implements ElectionHandle {
         @Override
         public void resign(Duration pause) {
             machine.resign(pause);
+        }
+
+        @Override
+        public void abandonDrain() {
+            machine.abandonDrain();
         }
 
         @Override
