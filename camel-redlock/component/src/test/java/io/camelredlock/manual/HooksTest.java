@@ -54,7 +54,9 @@ final class HooksTest {
     }
 
     private static Stream<String> fieldsIn(String source) {
-        return find("PrivateFields\\s*\\.(?:read|write|exists)\\((?:[^;&]*?,\\s*(?:\"([^\"]+)\"|([A-Z_]+)),)?", source)
+        return find(
+                        "PrivateFields\\s*\\.(?:read|write|exists|declares)\\((?:[^;&]*?,\\s*(?:\"([^\"]+)\"|([A-Z_]+)),)?",
+                        source)
                 .map(call -> call.group(1) != null
                         ? call.group(1)
                         : find("String " + call.group(2) + " = \"([^\"]+)\"", source)

@@ -71,6 +71,13 @@ public final class PrivateFields {
         }
     }
 
+    /** Whether the class has a field that only some releases have, and whose absence is no reason to warn. */
+    public static boolean declares(Class<?> owner, String name, Class<?> expected) {
+        return Stream.of(owner.getDeclaredFields())
+                        .anyMatch(field -> field.getName().equals(name))
+                && exists(owner, name, expected);
+    }
+
     private static void report(Class<?> owner, String name, Exception cause) {
         if (REPORTED.add(owner.getName() + "." + name)) {
             LOG.warn(
@@ -102,6 +109,8 @@ public final class PrivateFields {
         return switch (field) {
             case "delegatedConsumer", "view" ->
                 "master: routes cannot finish their running exchanges at a stop or a move, nor retry a failed start";
+            case "leadershipTaken" -> "a master: consumer that is still logging in may connect beside the next leader";
+            case "leadershipExecutor" -> "a route with ClusteredRoutePolicy may run beside the next leader";
             case "this$0", "leaderPool", "service", "budget", "latch" ->
                 "master: routes start a second after each hand-over";
             case "processor" -> "a stopping member gives up its master: routes only when all its routes have drained";

@@ -3,6 +3,8 @@ package io.camelredlock.component.internal.camel;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
@@ -68,6 +70,14 @@ public final class RouteNamespaces {
         return HAS_CLUSTER && Clustered.isListener(listener);
     }
 
+    /**
+     * Whether the listener's ClusteredRoutePolicy has yet to start or stop its routes. Since Camel 4.23 it does that on a thread
+     * of its own, after its listener has returned.
+     */
+    public static boolean isPolicyBusy(Object listener) {
+        return isPolicyListener(listener) && Clustered.isBusy(listener);
+    }
+
     /** Whether the listener belongs to a {@code master:} consumer. */
     public static boolean isMasterListener(Object listener) {
         return HAS_MASTER && Master.isListener(listener);
@@ -106,6 +116,17 @@ public final class RouteNamespaces {
 
     /** A separate class, so that it is loaded only if camel-cluster is present. */
     private static final class Clustered {
+
+        private static final boolean HAS_THREAD =
+                PrivateFields.declares(ClusteredRoutePolicy.class, "leadershipExecutor", Executor.class);
+
+        static boolean isBusy(Object listener) {
+            return HAS_THREAD
+                    && PrivateFields.read(listener, "this$0", Object.class) instanceof ClusteredRoutePolicy policy
+                    && PrivateFields.read(policy, "leadershipExecutor", Executor.class)
+                            instanceof ThreadPoolExecutor thread
+                    && (!thread.getQueue().isEmpty() || thread.getActiveCount() > 0);
+        }
 
         static boolean isPolicy(Object policy) {
             return policy instanceof ClusteredRoutePolicy;

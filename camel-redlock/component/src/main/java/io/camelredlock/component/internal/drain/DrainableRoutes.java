@@ -123,7 +123,9 @@ public final class DrainableRoutes implements DrainableWork {
     @Override
     public boolean isFinished() {
         advance();
-        return masters.stream().noneMatch(master -> master.isRetrying())
+        return masters.stream()
+                        .noneMatch(master ->
+                                master.isRetrying() || master.delegate().connectsUnseen())
                 && inputs.stream().allMatch(input -> !input.isOpen() && input.unfinished() == 0)
                 && spared.stream().noneMatch(RouteWorkProbe::isBusy);
     }
@@ -159,6 +161,11 @@ public final class DrainableRoutes implements DrainableWork {
             }
         }
         return false;
+    }
+
+    @Override
+    public boolean connectsUnseen() {
+        return connected.stream().anyMatch(master -> master.delegate().connectsUnseen());
     }
 
     @Override

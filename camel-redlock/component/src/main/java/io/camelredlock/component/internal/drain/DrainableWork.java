@@ -30,6 +30,11 @@ public interface DrainableWork {
         return false;
     }
 
+    /** Whether a consumer is logging in, and Camel's stop has not waited for that. */
+    default boolean connectsUnseen() {
+        return false;
+    }
+
     /** Whether a reading may query an aggregation repository. */
     boolean isCostlyToRead();
 }

@@ -297,7 +297,8 @@ public final class LeadershipDrain {
      * took a moment ago.
      */
     public boolean isQuietNow() {
-        return Stream.generate(work::read).limit(2).anyMatch(now -> now.activity() == Activity.QUIET);
+        return !work.connectsUnseen()
+                && Stream.generate(work::read).limit(2).anyMatch(now -> now.activity() == Activity.QUIET);
     }
 
     /** Has the lease released if the work is quiet, and otherwise lets it expire. */

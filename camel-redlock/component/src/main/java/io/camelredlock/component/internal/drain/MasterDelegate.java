@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.drain;
 
+import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.PrivateFields;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -23,7 +25,9 @@ import org.slf4j.LoggerFactory;
  * short time for such a start, and then treats the delegate as any other. It cannot wait for longer, because the start may need
  * a lock that the stop holds. A start that ends later stops its own delegate, and the drain waits for that.
  *
- * <p>Camel 4.22.1 checks the leadership again before it publishes the delegate.
+ * <p>The camel-master of 4.22.1 and of late 4.18.x shows the delegate only once it has connected. Earlier, the stop of the delegate
+ * waited for its login; now nothing in Camel does. So there the drain waits for the login, and a stop waits longer. If the login
+ * outlasts the stop, camel-master shuts down the steps and the endpoint, although the route may have started again by then.
  */
 public final class MasterDelegate {
 
@@ -35,6 +39,7 @@ public final class MasterDelegate {
     private final Consumer master;
     private final RouteInputGate input;
     private final ReentrantLock starting = new ReentrantLock();
+    private final boolean hidesLogin;
     private volatile boolean wasAwaited;
     private volatile @Nullable Consumer remembered;
 
@@ -42,6 +47,7 @@ public final class MasterDelegate {
         this.route = route;
         this.master = route.getConsumer();
         this.input = input;
+        this.hidesLogin = PrivateFields.declares(master.getClass(), "leadershipTaken", boolean.class);
     }
 
     /** Returns the delegate, null while there is none, or {@link PrivateFields#UNKNOWN}. */
@@ -64,6 +70,9 @@ public final class MasterDelegate {
     private void endStart() {
         try {
             followRoute();
+            if (hidesLogin && wasAwaited) {
+                reviveRestartedRoute();
+            }
         } catch (RuntimeException failed) {
             LOG.warn(
                     "Cannot stop the consumer that route {} no longer needs. Restart this member if it goes on consuming",
@@ -95,6 +104,38 @@ public final class MasterDelegate {
         remember();
     }
 
+    /** Waits once for a delegate that {@link #connectsUnseen}. {@link #awaitStart} then waits no longer. */
+    void awaitLogin(long nanos) {
+        boolean isFirstWait = !wasAwaited;
+        wasAwaited = true;
+        try {
+            if (isFirstWait && starting.tryLock(nanos, TimeUnit.NANOSECONDS)) {
+                starting.unlock();
+            }
+        } catch (InterruptedException timeoutOfCamel) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Whether a delegate is logging in that camel-master neither shows nor waits for. Always false up to Camel 4.18.0. */
+    public boolean connectsUnseen() {
+        return hidesLogin && starting.isLocked();
+    }
+
+    /** Starts the steps and the endpoint again if another delegate needs them. Its route may have replaced this one. */
+    private void reviveRestartedRoute() {
+        Route present = route.getCamelContext().getRoute(route.getRouteId());
+        MasterDelegate next = Optional.ofNullable(present)
+                .flatMap(MasterRouteShutdown::of)
+                .map(MasterRouteShutdown::delegate)
+                .filter(known -> ServiceHelper.isStarted(known.master))
+                .orElse(null);
+        if (next != null && ((next != this && next.connectsUnseen()) || !next.hasNoConsumer())) {
+            Thread.interrupted(); // the stop has interrupted this thread, which could fail the start
+            ServiceHelper.startService(EndpointInspector.sourceOf(present.getEndpoint()), present.getProcessor());
+        }
+    }
+
     /** Does to a new delegate what has been done to its route since its start began. */
     private void followRoute() {
         Consumer dropped = remembered;
@@ -124,9 +165,10 @@ public final class MasterDelegate {
 
     /** Whether no delegate has a connection, or is about to open one. */
     boolean isStopped() {
-        if (starting.isLocked()) {
-            return false;
-        }
+        return !starting.isLocked() && hasNoConsumer();
+    }
+
+    private boolean hasNoConsumer() {
         Object present = of(master);
         return present == null || (present instanceof StatefulService service && service.isStopped());
     }

@@ -3,13 +3,18 @@ package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteStopState;
+import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Consumer;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
@@ -34,7 +39,10 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     /** Camel's own stop looks at its exchanges once a second, so it leaves an acknowledgement no more time. */
     private static final Duration WAIT_FOR_ACKNOWLEDGEMENT = Duration.ofSeconds(1);
 
+    private static final Duration WAIT_FOR_LOGIN = Duration.ofSeconds(20);
+
     private final Route route;
+    private final LongSupplier clock;
     private final Consumer master;
     private final ShutdownRoute configured;
     private final RouteInputGate input;
@@ -44,13 +52,15 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
             new CoalescingTask("stop the consumer of a master: route", this::stopUnlessNeeded);
 
     private volatile @Nullable Long drainedNanos;
+    private volatile @Nullable Long loginDeadlineNanos;
     private volatile boolean mayAwaitAcknowledgement;
 
     /** Whether a {@code MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
     private volatile boolean retrying;
 
-    private MasterRouteShutdown(Route route) {
+    private MasterRouteShutdown(Route route, LongSupplier clock) {
         this.route = route;
+        this.clock = clock;
         this.master = route.getConsumer();
         this.configured = route.getShutdownRoute();
         this.input = new RouteInputGate(route, () -> delegateOf(route));
@@ -58,9 +68,11 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     }
 
     /** Called before each start of the route's consumer. Camel starts it again if it aborts a stop. */
-    public static void attachTo(Route route) {
+    public static void attachTo(Route route, LongSupplier clock) {
         if (delegateOf(route) != PrivateFields.UNKNOWN) {
-            of(route).orElseGet(() -> addTo(route)).input.setStopping(false);
+            MasterRouteShutdown attached = of(route).orElseGet(() -> addTo(route, clock));
+            attached.loginDeadlineNanos = null;
+            attached.input.setStopping(false);
             route.setShutdownRoute(ShutdownRoute.Defer);
         }
     }
@@ -69,8 +81,8 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
      * Adds this object to the route's services, right behind the consumer. Camel prepares them for a stop in their
      * order, and the input must close before an aggregator completes.
      */
-    private static MasterRouteShutdown addTo(Route route) {
-        MasterRouteShutdown added = new MasterRouteShutdown(route);
+    private static MasterRouteShutdown addTo(Route route, LongSupplier clock) {
+        MasterRouteShutdown added = new MasterRouteShutdown(route, clock);
         route.getServices().add(route.getServices().indexOf(route.getConsumer()) + 1, added);
         return added;
     }
@@ -83,6 +95,11 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     public static @Nullable Object delegateOf(Route route) {
         Consumer master = route.getConsumer();
         return master == null ? null : MasterDelegate.of(master);
+    }
+
+    /** See {@link MasterDelegate#connectsUnseen}. */
+    public static boolean connectsUnseen(Route route) {
+        return of(route).filter(known -> known.delegate.connectsUnseen()).isPresent();
     }
 
     /** Returns the view of a started route, null, or {@link PrivateFields#UNKNOWN}. */
@@ -159,10 +176,29 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     @Override
     public void prepareShutdown(boolean suspendOnly, boolean forced) {
         input.setStopping(true);
+        if (delegate.connectsUnseen()) {
+            delegate.awaitLogin(
+                    Objects.requireNonNullElseGet(loginDeadlineNanos, this::beginWaitForLogins) - clock.getAsLong());
+        }
         delegate.awaitStart();
         if (!input.canFinish()) {
             master.stop();
         }
+    }
+
+    /**
+     * Returns the deadline, which all routes of a stopping context share. Camel prepares them one by one, so a wait for each
+     * login could leave no time for their exchanges.
+     */
+    private long beginWaitForLogins() {
+        CamelContext context = route.getCamelContext();
+        Duration half = CamelEngine.shutdownTimeout(context).dividedBy(2);
+        long deadline = clock.getAsLong()
+                + Collections.min(List.of(WAIT_FOR_LOGIN, half)).toNanos();
+        if (context.isStopping() || context.isSuspending()) {
+            context.getRoutes().forEach(each -> of(each).ifPresent(other -> other.loginDeadlineNanos = deadline));
+        }
+        return deadline;
     }
 
     /** Camel's shutdown polls this until it returns 0. */

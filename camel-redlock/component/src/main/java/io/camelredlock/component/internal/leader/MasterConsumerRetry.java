@@ -69,7 +69,11 @@ public final class MasterConsumerRetry {
             warnIfNotAttached(master);
         }
         boolean isDown = delegate == null || (delegate instanceof StatefulService consumer && consumer.isStopped());
-        if (master == null || !isDown || master.isRetrying() || !isWanted(master)) {
+        if (master == null
+                || !isDown
+                || master.isRetrying()
+                || master.delegate().connectsUnseen()
+                || !isWanted(master)) {
             quietSinceNanos = nowNanos;
         } else if (TimeUnit.NANOSECONDS.toMillis(nowNanos - quietSinceNanos) >= pauseMillis()) {
             quietSinceNanos = nowNanos;

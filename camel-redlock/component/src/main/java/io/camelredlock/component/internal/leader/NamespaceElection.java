@@ -233,6 +233,7 @@ public final class NamespaceElection implements ElectionHandle {
                 || state == ElectionState.DRAINING
                 || (history.transitions() > 0 && !listeners.areSettled())
                 || fitness.filter(LeaderFitness::hasLeftWork).isPresent()
+                || member.routes().mastersOf(namespace()).stream().anyMatch(MasterRouteShutdown::connectsUnseen)
                 || member.routes().isBusy(namespace());
     }
 

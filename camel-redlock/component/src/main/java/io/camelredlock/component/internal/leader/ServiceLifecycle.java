@@ -124,7 +124,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
         }
         if (route != null && added.equals(route.getConsumer())) {
             if (RouteNamespaces.isMaster(route)) {
-                MasterRouteShutdown.attachTo(route);
+                MasterRouteShutdown.attachTo(route, this::nanos);
             }
             RunningCompletions.attachTo(route, terms, this::nanos);
         }

@@ -135,9 +135,7 @@ public final class ViewListeners {
 
     /** Whether all listeners have seen all changes and have returned, except those that a stopping context blocks. */
     boolean areSettled() {
-        return all.stream()
-                        .allMatch(
-                                listener -> listener.delivery.isSettled() || (listener.isOfApplication && isStopping()))
+        return all.stream().allMatch(listener -> listener.isSettled() || (listener.isOfApplication && isStopping()))
                 && (!isStopping()
                         || Stream.concat(ofApplication(), routesFromRedlock()).allMatch(CallAwaitedAtStop::isOver));
     }
@@ -243,7 +241,11 @@ public final class ViewListeners {
         }
 
         boolean hasAnsweredLosses() {
-            return answeredLosses == losses.get() || delivery.isSettled();
+            return (answeredLosses == losses.get() || delivery.isSettled()) && !RouteNamespaces.isPolicyBusy(listener);
+        }
+
+        boolean isSettled() {
+            return delivery.isSettled() && !RouteNamespaces.isPolicyBusy(listener);
         }
 
         private void deliverChanges(Update update) {
