@@ -483,6 +483,47 @@
           <version>${spring-boot.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- Only the tests of the endpoint use these: see UnaskedAutoConfigurations. WebFlux runs on Tomcat. -->
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-security</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-webflux</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-starter-reactor-netty</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-jersey</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-starter-validation</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.glassfish.jersey.ext</groupId>
+              <artifactId>jersey-bean-validation</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-registry-prometheus</artifactId>
+          <version>${micrometer.version}</version>
+          <scope>test</scope>
+        </dependency>
         <!-- The releases that this Spring Boot's BOM names. -->
         <dependency>
           <groupId>org.springframework</groupId>
@@ -690,6 +731,47 @@
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-kafka</artifactId>
           <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- Only the tests of the endpoint use these: see UnaskedAutoConfigurations. WebFlux runs on Tomcat. -->
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-security</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-webflux</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-starter-reactor-netty</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-jersey</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-starter-validation</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.glassfish.jersey.ext</groupId>
+              <artifactId>jersey-bean-validation</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-registry-prometheus</artifactId>
+          <version>${micrometer.version}</version>
           <scope>test</scope>
         </dependency>
         <!-- The releases that this Spring Boot's BOM names. -->

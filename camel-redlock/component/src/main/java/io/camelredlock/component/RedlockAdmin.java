@@ -46,6 +46,11 @@ public final class RedlockAdmin {
         return engines.asMap();
     }
 
+    /** Returns the id of this member, as the {@link #overview} lists it and {@link #relay} takes it. */
+    public String memberId() {
+        return engines.redlock(service).options().memberId();
+    }
+
     /** Asks the nodes who holds the lock, and under which grant. */
     public Map<String, Object> holder(String lock) {
         return locks().holder(lock);
@@ -140,6 +145,7 @@ public final class RedlockAdmin {
      *
      * @return {@code name} and {@code state}, which is {@code active}, {@code pausing} or {@code paused}. The last two add {@code reason},
      *     {@code by}, {@code since}, {@code until} and the map {@code waitsFor}, which is empty in the state {@code paused}.
+     *     Any state adds {@code warning} if this member lacks the name, or has routes whose work the status cannot see.
      */
     public Map<String, Object> pauseStatus(String name) {
         return cluster().pauses(log).status(name);

@@ -87,7 +87,7 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
     @Metadata(
             description =
                     "Whether operators can pause a namespace or job on all members, and reach this member through any other."
-                            + " Set it on all members, and give the application its own keyPrefix.",
+                            + " Set it on all members of all applications that share the keyPrefix. Choose that prefix before the first deployment, and then keep it.",
             defaultValue = "false")
     private boolean clusterActions;
 

@@ -133,6 +133,7 @@ public class RedlockComponent extends DefaultComponent implements SSLContextPara
      *
      * @throws IllegalStateException if the component is not started
      */
+    @Override
     public Redlock redlock() {
         if (!isRunAllowed()) {
             return engine.whileSpringCloses()

@@ -103,7 +103,8 @@ public class RedlockConfiguration {
     private @Nullable String clusterId;
 
     @UriParam(
-            description = "The prefix of all keys. Give each application on one Redis its own. May be empty.",
+            description =
+                    "The prefix of all keys. Give each application on one Redis its own before its first deployment, and then keep it. May be empty.",
             label = "advanced",
             defaultValue = "redlock:")
     private String keyPrefix = "redlock:";

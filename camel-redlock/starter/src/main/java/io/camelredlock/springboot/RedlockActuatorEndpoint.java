@@ -13,6 +13,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.lang.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * Serves {@link RedlockAdmin} under {@code /actuator/redlock}. Names travel in the query or the body, because a path cannot
@@ -41,6 +42,9 @@ final class RedlockActuatorEndpoint {
     @ReadOperation
     public WebEndpointResponse<Map<String, Object>> see(
             @Selector String operation, @Nullable String name, @Nullable Integer limit, @Nullable String service) {
+        if (OperationPath.differsFrom(operation)) {
+            return replacedOperation();
+        }
         RedlockAdmin admin = new RedlockAdmin(context, service, "HTTP");
         return switch (operation) {
             case "holder" -> answer(() -> admin.holder(required("name", name)));
@@ -61,6 +65,9 @@ final class RedlockActuatorEndpoint {
             @Nullable String action,
             @Nullable String service,
             @Nullable Principal user) {
+        if (OperationPath.differsFrom(operation)) {
+            return replacedOperation();
+        }
         if (!allowActions) {
             return error(
                     FORBIDDEN,
@@ -70,17 +77,35 @@ final class RedlockActuatorEndpoint {
         RedlockAdmin admin = new RedlockAdmin(context, service, user == null ? "HTTP" : "HTTP, user " + user.getName());
         return switch (operation) {
             case "free" -> done(() -> admin.free(required("name", name), required("grant", grant)));
-            case "resign" -> done(() -> admin.resign(required("name", name)));
-            case "abandon" -> done(() -> admin.abandon(required("name", name)));
-            case "disable" -> done(() -> admin.disable(required("name", name)));
+            case "resign" -> done(() -> onThisMember(admin, member).resign(required("name", name)));
+            case "abandon" -> done(() -> onThisMember(admin, member).abandon(required("name", name)));
+            case "disable" -> done(() -> onThisMember(admin, member).disable(required("name", name)));
             case "runAgain" -> done(() -> admin.runAgain(required("name", name)));
-            case "enable" -> done(() -> admin.enable(required("name", name)));
-            case "pause" -> done(() -> admin.pause(required("name", name), required("reason", reason), duration));
-            case "resume" -> done(() -> admin.resume(required("name", name)));
+            case "enable" -> done(() -> onThisMember(admin, member).enable(required("name", name)));
+            case "pause" ->
+                done(() -> onAllMembers(admin, member)
+                        .pause(required("name", name), required("reason", reason), duration));
+            case "resume" -> done(() -> onAllMembers(admin, member).resume(required("name", name)));
             case "relay" ->
                 done(() -> admin.relay(required("member", member), required("action", action), required("name", name)));
             default -> unknown();
         };
+    }
+
+    private static RedlockAdmin onThisMember(RedlockAdmin admin, @Nullable String member) {
+        if (StringUtils.hasText(member) && !admin.memberId().equals(member)) {
+            throw new IllegalArgumentException("This action affects only the member that receives it, which is "
+                    + admin.memberId() + ", but the request names another. Use relay to reach that member.");
+        }
+        return admin;
+    }
+
+    private static RedlockAdmin onAllMembers(RedlockAdmin admin, @Nullable String member) {
+        if (StringUtils.hasText(member)) {
+            throw new IllegalArgumentException("pause and resume affect all members, so they take no parameter member."
+                    + " Use disable and enable for a single member.");
+        }
+        return admin;
     }
 
     private static String required(String parameter, @Nullable String value) {
@@ -104,6 +129,12 @@ final class RedlockActuatorEndpoint {
         } catch (RedlockException failed) {
             return error(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, failed.getMessage());
         }
+    }
+
+    private static WebEndpointResponse<Map<String, Object>> replacedOperation() {
+        return error(
+                WebEndpointResponse.STATUS_BAD_REQUEST,
+                "The path alone chooses the operation. Remove the parameter operation from the request.");
     }
 
     private static WebEndpointResponse<Map<String, Object>> unknown() {

@@ -163,6 +163,42 @@ final class ActuatorEndpointIT {
     }
 
     @Test
+    void thePathAloneChoosesTheOperation() throws Exception {
+        assertBad(a.post("/pauseStatus", Map.of("operation", "resume", "name", "reports")), "The path alone");
+        assertBad(a.post("/resume?operation=enable", Map.of("name", "reports")), "The path alone");
+        assertBad(b.get("/pauseStatus?operation=locks"), "The path alone");
+
+        assertThat(a.post("/enable", Map.of("operation", "enable", "name", "reports", "ticket", "7"))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void refusesAMemberThatTheActionWouldIgnore() throws Exception {
+        String own = a.service().getString("member");
+        String other = b.service().getString("member");
+        for (String action : List.of("/enable", "/resign", "/abandon", "/disable")) {
+            assertBad(a.post(action, Map.of("name", "reports", "member", other)), "Use relay");
+        }
+        for (String action : List.of("/resume", "/pause")) {
+            for (String member : List.of(own, other)) {
+                assertBad(
+                        a.post(action, Map.of("name", "reports", "reason", "why", "member", member)),
+                        "disable and enable");
+            }
+        }
+        assertThat(competes(a)).isTrue();
+        assertThat(a.get("/pauseStatus?name=reports").json()).containsEntry("state", "active");
+
+        assertThat(List.of(
+                        a.post("/enable", Map.of("name", "reports", "member", own)),
+                        a.post("/enable", Map.of("name", "reports", "member", " ")),
+                        a.post("/resume", Map.of("name", "reports", "member", " "))))
+                .extracting(Reply::status)
+                .containsOnly(200);
+    }
+
+    @Test
     void neverAnswersABrowserWithHtml() throws Exception {
         Reply reply = a.send(a.request("/holder?name=%3Cb%3E").header("Accept", "text/html,*/*;q=0.8"));
 

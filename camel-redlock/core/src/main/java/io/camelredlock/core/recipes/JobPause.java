@@ -20,6 +20,8 @@ final class JobPause {
     private final Redlock redlock;
     private final String name;
     private final Schedule schedule;
+    private final SkippedTickLog log = new SkippedTickLog();
+    private volatile boolean canFire = true; // A scheduler may fire before its adapter has begun to watch.
 
     JobPause(Redlock redlock, String name, Schedule schedule) {
         this.pauses = Optional.ofNullable(redlock.pauses()); // An application's mock of the engine has none.
@@ -38,6 +40,16 @@ final class JobPause {
 
     boolean holds() {
         return pauses.flatMap(all -> all.of(name)).isPresent();
+    }
+
+    /** Records whether this member can fire a tick for {@code runAgain}. */
+    void setCanFire(boolean canFire) {
+        this.canFire = canFire;
+    }
+
+    /** No mark records a skipped tick, so {@code runAgain} finds it only through the schedule. */
+    void logSkipped(String tick, boolean isScheduled) {
+        latest().ifPresent(pause -> log.skipped(tick, pause, isScheduled && canFire && !schedule.isUnknown()));
     }
 
     /** Whether the present or last pause began after this time. */

@@ -124,6 +124,7 @@ public final class ScheduledJob implements AutoCloseable {
         }
         JobWatch started = new JobWatch(marks, ledger, waiting, catchUp, fire);
         isFiring = fire != null;
+        ledger.pause().setCanFire(isFiring);
         watch = started;
         started.run();
     }
@@ -199,13 +200,29 @@ public final class ScheduledJob implements AutoCloseable {
      * @return the run, which the caller must end, or empty if this member has nothing to do
      */
     public CompletableFuture<Optional<JobRun>> begin(Instant tick, LeaseRequest request, boolean isScheduled) {
+        return offer(tick, request, isScheduled, null);
+    }
+
+    /**
+     * Like {@link #begin}, for a job that does a part of another's work, such as that of one tenant. It also skips the tick
+     * while the other job is paused. A run of the part does not count as a run of the whole.
+     *
+     * @param whole a job of the same engine. If it has a schedule, its {@link #runAgain} should fire this part too
+     */
+    public CompletableFuture<Optional<JobRun>> beginAsPartOf(
+            ScheduledJob whole, Instant tick, LeaseRequest request, boolean isScheduled) {
+        return offer(tick, request, isScheduled, whole.ledger.pause());
+    }
+
+    private CompletableFuture<Optional<JobRun>> offer(
+            Instant tick, LeaseRequest request, boolean isScheduled, @Nullable JobPause whole) {
         redlock.check(request);
         if (tick.toEpochMilli() < 0 || !request.resources().equals(request().resources())) {
             throw new IllegalArgumentException("the job " + name + " takes a tick after 1970 and a request for its own"
                     + " lock, but got " + tick + " and " + request.resources());
         }
         Optional.ofNullable(watch).ifPresent(JobWatch::arrived);
-        return waiting.offer(tick.toEpochMilli(), isScheduled ? Phase.BEGUN : Phase.BEGUN_BY_HAND, request);
+        return waiting.offer(tick.toEpochMilli(), isScheduled ? Phase.BEGUN : Phase.BEGUN_BY_HAND, request, whole);
     }
 
     /** Returns what this member last learnt, which is at most one ttl old while it watches. It asks no node. */

@@ -36,17 +36,25 @@ final class WaitingTick {
     private final JobLedger ledger;
     private @Nullable Wait current;
 
-    /** {@code seen} is the state of the job when the tick arrived, which was at the time {@code fired}. */
+    /**
+     * {@code seen} is the state of the job when the tick arrived, which was at the time {@code fired}. {@code whole} is the
+     * pause of the job that this one is a part of.
+     */
     private record Tick(
             long time,
             long fired,
             Phase phase,
             LeaseRequest request,
+            @Nullable JobPause whole,
             JobState seen,
             CompletableFuture<Optional<JobRun>> turn) {
 
         boolean isUnlimited() {
             return request.timeout().equals(LeaseRequest.FOREVER);
+        }
+
+        Optional<JobPause> holdingWhole() {
+            return Optional.ofNullable(whole).filter(JobPause::holds);
         }
 
         void end() {
@@ -61,11 +69,11 @@ final class WaitingTick {
     }
 
     /** Reads the marks first, so that a late member does not wait for the run of a later tick. */
-    CompletableFuture<Optional<JobRun>> offer(long time, Phase phase, LeaseRequest request) {
+    CompletableFuture<Optional<JobRun>> offer(long time, Phase phase, LeaseRequest request, @Nullable JobPause whole) {
         CompletableFuture<Optional<JobRun>> turn = new CompletableFuture<>();
         long fired = redlock.ticker().wallMillis();
         readMarks(Duration.ZERO).whenComplete((state, unread) -> {
-            Tick tick = new Tick(time, fired, phase, request, unread == null ? state : JobState.NONE, turn);
+            Tick tick = new Tick(time, fired, phase, request, whole, unread == null ? state : JobState.NONE, turn);
             if (unread == null) {
                 ledger.learn(state);
             }
@@ -99,7 +107,7 @@ final class WaitingTick {
     /** Whether a pause holds, or has skipped the tick. Afterwards, a tick that was cut off or asked for may still run. */
     private boolean isPaused(Tick tick, JobState state) {
         JobPause pause = ledger.pause();
-        if (pause.holds()) {
+        if (pause.holds() || tick.holdingWhole().isPresent()) {
             return true;
         }
         boolean isRepeat = state.isOpen() && state.tick() == tick.time();
@@ -109,10 +117,15 @@ final class WaitingTick {
     }
 
     private void skipPaused(Tick tick, JobState state) {
+        boolean hasBegun = state.isDone(tick.time()) || (state.isOpen() && state.tick() == tick.time());
         if (state.latest() < tick.time() && ledger.pause().beganAfter(tick.fired())) {
             ledger.skippedOwed(tick.time());
-        } else {
-            LOG.debug("Skipping {}, because an operator has paused the job", ledger.describe(tick.time()));
+        } else if (!hasBegun) {
+            String skipped = ledger.describe(tick.time());
+            tick.holdingWhole()
+                    .ifPresentOrElse(
+                            whole -> whole.logSkipped(skipped, true),
+                            () -> ledger.pause().logSkipped(skipped, tick.phase() == Phase.BEGUN));
         }
         tick.end();
     }

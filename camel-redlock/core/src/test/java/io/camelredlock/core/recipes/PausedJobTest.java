@@ -7,6 +7,7 @@ import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Verb;
+import io.camelredlock.core.internal.takeover.InfoLog;
 import io.camelredlock.core.model.BlockingCall;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.recipes.JobStatus.Event;
@@ -123,6 +124,72 @@ final class PausedJobTest {
         assertThat(ran).containsExactly(second(0), second(300));
         assertThat(events).containsOnly(Event.RAN);
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void eachMemberNotesTheFirstSkippedTickOfEachPause() {
+        try (InfoLog notes = new InfoLog(SkippedTickLog.class)) {
+            start(minutely);
+            start(minutely);
+            pauseAt(10, null);
+            pauseAt(70, Duration.ofHours(1));
+            resumeAt(130);
+            pauseAt(190, null);
+            passUntil(310);
+
+            assertThat(notes.lines()).hasSize(4).allMatch(line -> line.contains("INFO"));
+            assertThat(notes.lines().subList(0, 2)).allMatch(line -> line.contains("Skipped tick " + second(60)));
+            assertThat(notes.lines().subList(2, 4)).allMatch(line -> line.contains("Skipped tick " + second(240)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"by hand", "no schedule", "no scheduler"})
+    void warnsOnceOfTicksThatRunAgainCannotRepeat(String why) {
+        ScheduledJob job = job(why.equals("no schedule") ? Schedule.UNKNOWN : minutely);
+        job.watch(why.equals("no scheduler") ? null : tick -> true);
+        JobRun run = beginFirst(job);
+        cluster.await(run.succeed().thenRun(run.lease()::releaseAsync));
+        pauseAt(10, null);
+
+        for (int tick : List.of(60, 120, 180)) {
+            passUntil(tick);
+            boolean isScheduled = tick == 60 || !why.equals("by hand");
+            assertThat(cluster.await(job.begin(second(tick), job.request(), isScheduled)))
+                    .isEmpty();
+        }
+
+        assertThat(warnings()).singleElement().asString().contains("report", "runAgain cannot repeat");
+    }
+
+    @Test
+    void aTickThatAnotherMemberRunsIsNotLoggedAsSkipped() {
+        beginFirst(job(Schedule.UNKNOWN));
+        pauseAt(1, null);
+
+        assertThat(cluster.await(fire(job(Schedule.UNKNOWN), 0))).isEmpty();
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void thePauseOfTheWholeSkipsAPartThatWaitsAndThatOfANewMember() {
+        passUntil(0);
+        JobRun run = cluster.await(firePartOnNewMember(0)).orElseThrow();
+        passUntil(60);
+        CompletableFuture<Optional<JobRun>> waiting = firePartOnNewMember(60);
+        pauseAt(70, null);
+        cluster.await(run.succeed().thenRun(run.lease()::releaseAsync));
+
+        assertThat(cluster.await(waiting)).isEmpty();
+        assertThat(cluster.await(firePartOnNewMember(60))).isEmpty();
+        resumeAt(80);
+        assertThat(cluster.await(firePartOnNewMember(60))).isPresent();
+    }
+
+    private CompletableFuture<Optional<JobRun>> firePartOnNewMember(int tick) {
+        Redlock engine = engine();
+        ScheduledJob part = new ScheduledJob(engine, "report-north", Schedule.UNKNOWN);
+        return part.beginAsPartOf(new ScheduledJob(engine, "report", minutely), second(tick), part.request(), false);
     }
 
     @Test

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
 import org.apache.camel.ServiceStatus;
 
 /** The elections behind the views of one cluster service, by namespace, and their present state. Thread-safe. */
@@ -84,6 +86,14 @@ public final class ClusterViews {
                 .filter(election -> election.mayHaveWork()
                         || followers.running(election).findAny().isPresent())
                 .isPresent();
+    }
+
+    public List<Route> routesOf(String namespace) {
+        return member.routes().under(namespace);
+    }
+
+    public CamelContext context() {
+        return service.getCamelContext();
     }
 
     public ServiceStatus status() {

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.monitor.OperatorActionLog;
 import io.camelredlock.component.internal.monitor.PauseReport;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.component.internal.options.Durations;
+import io.camelredlock.component.internal.outline.UnawaitedWork;
 import io.camelredlock.core.Membership;
 import io.camelredlock.core.Pause;
 import io.camelredlock.core.Pauses;
@@ -18,12 +19,17 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An operator's requests about the pause of a namespace or job. They wait for Redis. */
 public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActionLog log) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PauseActions.class);
 
     /** Returns a sentence for the operator. */
     public String pause(String name, String reason, @Nullable String duration) {
@@ -32,9 +38,13 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
         requireKnown(name);
         log.asked("pause " + SafeText.quoted(name) + " on all members");
         Pause pause = log.attempt(() -> pauses().pause(name, reason, log.caller(), length));
+        absenceOf(name)
+                .ifPresent(
+                        absence -> LOG.warn("{} The operator's pause stops nothing here, so check the name.", absence));
         return "The members pause " + SafeText.quoted(name) + " until "
                 + pause.until().map(Instant::toString).orElse("you resume it")
-                + ". Running work finishes first, so ask pauseStatus until its state is paused.";
+                + ". Running work finishes first, so ask pauseStatus until its state is paused."
+                + warningOf(name).map(" "::concat).orElse("");
     }
 
     /** Options read a bare number as milliseconds, but an operator who sends 3600 means an hour. */
@@ -72,6 +82,7 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
             status.putAll(new PauseReport(pause).asMap());
             status.put("waitsFor", waitsFor);
         });
+        warningOf(name).ifPresent(warning -> status.put("warning", warning));
         return status;
     }
 
@@ -106,18 +117,49 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
     /** A name that was once paused stays known, so that an operator can resume it after its route has been removed. */
     private void requireKnown(String name) {
         NamespaceActions.checkName(name);
-        if (isNamespace(name) || isJob(name)) {
-            return;
+        absenceOf(name).ifPresent(absence -> {
+            RedisReplies.await(pauses().refresh(Duration.ZERO));
+            if (pauses().latest(name).isEmpty()) {
+                throw new IllegalArgumentException(absence);
+            }
+        });
+    }
+
+    /** Says that this member lacks the name, if it does. Other members may have it. */
+    private Optional<String> absenceOf(String name) {
+        if (isNamespace(name) || isJob(name) || jobRoutes().names().anyMatch(name::equals)) {
+            return Optional.empty();
         }
-        RedisReplies.await(pauses().refresh(Duration.ZERO));
-        if (pauses().latest(name).isEmpty()) {
-            Stream<String> known = Stream.concat(
-                    views.namespaces().stream(),
-                    engine.jobs().statuses().stream().map(JobStatus::name));
-            throw new IllegalArgumentException(
-                    "This member has no namespace or job with the name " + SafeText.quoted(name) + ". It has "
-                            + known.distinct().map(SafeText::quoted).toList() + ".");
-        }
+        Stream<String> jobs = Stream.concat(
+                engine.jobs().statuses().stream().map(JobStatus::name),
+                jobRoutes().names());
+        Stream<String> known = Stream.concat(views.namespaces().stream(), jobs);
+        return Optional.of("This member has no namespace or job with the name " + SafeText.quoted(name) + ". It has "
+                + known.distinct().map(SafeText::quoted).toList() + ".");
+    }
+
+    /** Says why work may go on in the state {@code paused}, as far as this member can tell. */
+    private Optional<String> warningOf(String name) {
+        return absenceOf(name).or(() -> unseenWorkOf(name));
+    }
+
+    private Optional<String> unseenWorkOf(String name) {
+        List<String> routes = Stream.concat(
+                        views.routesOf(name).stream().filter(UnawaitedWork::isShownBy),
+                        jobRoutes().of(name).filter(UnawaitedWork::isShownByJob))
+                .map(route -> SafeText.quoted(route.getRouteId()))
+                .distinct()
+                .sorted()
+                .toList();
+        return routes.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The routes " + routes
+                        + " of this member, or routes that they call, may leave work behind, as in"
+                        + " a wire tap, aggregator or queue. That work can go on in the state paused.");
+    }
+
+    private JobRoutes jobRoutes() {
+        return new JobRoutes(views.context(), engine.redlock());
     }
 
     private boolean isNamespace(String name) {

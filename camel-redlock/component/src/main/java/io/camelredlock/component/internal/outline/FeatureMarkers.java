@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
+import io.camelredlock.core.Redlock;
 import org.jspecify.annotations.Nullable;
 
 /** The types by which an outline recognises our public classes, which themselves depend on this package. */
 public interface FeatureMarkers {
 
     /** The redlock component, under whatever name. */
-    interface Locks {}
+    interface Locks {
+
+        boolean isStarted();
+
+        Redlock redlock();
+    }
 
     /** The idempotent repository. */
     interface Keys {

@@ -22,16 +22,23 @@ public final class UnawaitedWork {
 
     private final CamelContext context;
     private final Route source;
+    private final boolean hasDrain;
     private final Set<Route> visited = new HashSet<>();
 
-    private UnawaitedWork(Route source) {
+    private UnawaitedWork(Route source, boolean hasDrain) {
         this.context = source.getCamelContext();
         this.source = source;
+        this.hasDrain = hasDrain;
     }
 
     /** True also if the route could not be read. */
     public static boolean isShownBy(Route route) {
-        return new UnawaitedWork(route).leaves(route);
+        return new UnawaitedWork(route, true).leaves(route);
+    }
+
+    /** The same for the pause of a job, which drains no route and waits only for the exchange of the tick. */
+    public static boolean isShownByJob(Route route) {
+        return new UnawaitedWork(route, false).leaves(route);
     }
 
     private boolean leaves(Route route) {
@@ -68,7 +75,8 @@ public final class UnawaitedWork {
 
     /** A drain asks only the steps of the routes that it stops. It may miss the tap of a consumer that cannot be suspended. */
     private boolean isDrained(OutlineStep step, RouteOutline outline) {
-        return isInNamespace(outline.route())
+        return hasDrain
+                && isInNamespace(outline.route())
                 && RouteNamespaces.stopsWithLeadership(outline.route())
                 && outline.root().nested().anyMatch(step::equals)
                 && (!step.is("wireTap")
@@ -93,7 +101,7 @@ public final class UnawaitedWork {
                         nameOf(EndpointInspector.sourceOf(route.getEndpoint()).getEndpointUri())))
                 .toList();
         boolean isAwaited = waitsForReader(step, queue)
-                || (!readers.isEmpty() && readers.stream().allMatch(this::isInNamespace));
+                || (hasDrain && !readers.isEmpty() && readers.stream().allMatch(this::isInNamespace));
         return !isAwaited || readers.stream().anyMatch(this::leaves);
     }
 

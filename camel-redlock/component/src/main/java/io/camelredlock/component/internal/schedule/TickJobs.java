@@ -154,6 +154,15 @@ public final class TickJobs {
         return job;
     }
 
+    /** Returns the job of this name, if its repeats enter this route. */
+    synchronized Optional<ScheduledJob> scheduledBy(String name, @Nullable String routeId) {
+        return Optional.ofNullable(watched.get(name))
+                .map(Watched::job)
+                .filter(job -> job.source() != null
+                        && job.source().route().getRouteId().equals(routeId))
+                .map(Job::recipe);
+    }
+
     /** Searches the routes for jobs again if they have changed. A route that starts later gets its consumer only then. */
     private boolean scanIfOutdated(CamelEngine engine, CamelContext context) {
         if (!haveStepsChanged

@@ -22,6 +22,7 @@ import io.camelredlock.component.internal.work.WorkEnd;
 import io.camelredlock.core.Holder;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.recipes.JobRun;
+import io.camelredlock.core.recipes.Schedule;
 import io.camelredlock.core.recipes.ScheduledJob;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,16 +60,27 @@ public final class TickStep implements EndpointStep {
     private final ComponentLocks locks;
     private final TickJobs jobs;
     private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
-    private volatile String name = "";
+    private final String name;
+    private @Nullable Unscheduled unscheduled;
 
-    public TickStep(LockSettings settings, @Nullable Long period, long catchUp, ComponentLocks locks, TickJobs jobs) {
+    private record Unscheduled(CamelEngine engine, ScheduledJob job) {}
+
+    public TickStep(
+            LockSettings settings,
+            String name,
+            @Nullable Long period,
+            long catchUp,
+            ComponentLocks locks,
+            TickJobs jobs) {
         this.settings = settings;
+        this.name = name;
         this.period = period;
         this.catchUp = catchUp;
         this.locks = locks;
         this.jobs = jobs;
     }
 
+    /** The name in the URI, even if a header or {@code lockName} gives each tick another. */
     String name() {
         return name;
     }
@@ -77,7 +89,6 @@ public final class TickStep implements EndpointStep {
     public void start(CamelContext context, @Nullable String resource) {
         QuartzThreadRelease.addTo(context);
         if (resource != null) {
-            name = resource;
             locks.engine().jobs().prepare(resource);
             jobs.add(this, context);
         }
@@ -149,7 +160,9 @@ public final class TickStep implements EndpointStep {
         }
         CamelEngine engine = job.engine();
         LeaseRequest request = call.request(engine.redlock(), settings);
-        CompletableFuture<Optional<JobRun>> turn = job.recipe().begin(tick, request, isScheduled);
+        CompletableFuture<Optional<JobRun>> turn = resource.equals(name)
+                ? job.recipe().begin(tick, request, isScheduled)
+                : job.recipe().beginAsPartOf(jobOfUri(engine, exchange), tick, request, isScheduled);
         if (dependent.transactionThread() != null || !dependent.open().isEmpty()) {
             Runnable endOfKept = jobs.running.endOfKept(dependent, resource);
             engine.schedule(
@@ -163,6 +176,21 @@ public final class TickStep implements EndpointStep {
             KeptLocks.releaseBeforeWait(exchange);
         }
         return turn;
+    }
+
+    /**
+     * Returns the job whose pause also skips the ticks of computed names. It has a schedule only if {@code runAgain} would
+     * start the route of this exchange, because the log must warn of any other skipped tick.
+     */
+    private ScheduledJob jobOfUri(CamelEngine engine, Exchange exchange) {
+        return jobs.scheduledBy(name, exchange.getFromRouteId()).orElseGet(() -> unscheduledOn(engine));
+    }
+
+    private synchronized ScheduledJob unscheduledOn(CamelEngine engine) {
+        if (unscheduled == null || !unscheduled.engine().equals(engine)) {
+            unscheduled = new Unscheduled(engine, new ScheduledJob(engine.redlock(), name, Schedule.UNKNOWN));
+        }
+        return unscheduled.job();
     }
 
     /**

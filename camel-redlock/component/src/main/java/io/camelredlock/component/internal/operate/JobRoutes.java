@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.operate;
+
+import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.RedlockOperation;
+import io.camelredlock.component.internal.outline.FeatureMarkers;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.core.Redlock;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
+
+/**
+ * Finds the {@code oncePerTick} steps of one engine in the outlines, by the names in their URIs. The engine's list of jobs would
+ * not do, because it knows no routes, and no step with {@code lockName}.
+ */
+record JobRoutes(CamelContext context, Redlock engine) {
+
+    Stream<String> names() {
+        return context.getRoutes().stream().flatMap(this::namesIn);
+    }
+
+    /** Includes the callers of a route with the step, because they go on under its tick. */
+    Stream<Route> of(String job) {
+        return context.getRoutes().stream().filter(route -> namesIn(route).anyMatch(job::equals));
+    }
+
+    private Stream<String> namesIn(Route route) {
+        return RouteOutlines.of(context).find(route).stream()
+                .flatMap(outline -> outline.root().reach().stream())
+                .flatMap(OutlineStep::endpoints)
+                .filter(RedlockEndpoint.class::isInstance)
+                .map(RedlockEndpoint.class::cast)
+                .filter(this::isTickOfEngine)
+                .map(RedlockEndpoint::getResource);
+    }
+
+    private boolean isTickOfEngine(RedlockEndpoint step) {
+        return step.getOperation() == RedlockOperation.oncePerTick
+                && step.getComponent() instanceof FeatureMarkers.Locks component
+                && component.isStarted()
+                && component.redlock().equals(engine);
+    }
+}
