@@ -21,6 +21,9 @@
     <!-- The version of the Camel modules that a profile cannot get in its own release. -->
     <camel.elsewhere>${camel.version}</camel.elsewhere>
     <compatibility.skip>true</compatibility.skip>
+    <doubles.skip>true</doubles.skip>
+    <!-- This folder leads the class path. failIfNoTests wants it to exist, although all tests come from a jar. -->
+    <first.classes>${project.build.directory}</first.classes>
     <!-- The slow tests run too. -->
     <excludedGroups />
     <mockito.version>5.17.0</mockito.version>
@@ -343,8 +346,7 @@
           <!-- Set here, so that -DskipTests skips only the other modules. -->
           <skipTests>${compatibility.skip}</skipTests>
           <failIfNoTests>true</failIfNoTests>
-          <!-- failIfNoTests wants this folder to exist, although all tests come from a jar. -->
-          <testClassesDirectory>${project.build.directory}</testClassesDirectory>
+          <testClassesDirectory>${first.classes}</testClassesDirectory>
           <!-- Failsafe merges into an existing summary, so each run needs its own. -->
           <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
           <dependenciesToScan>
@@ -619,6 +621,39 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <!-- Builds the doubles of newer classes of Camel. This module has no jar, so they are never shipped. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>doubles</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>${doubles.skip}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Beside -Pcamel-4.22, -Ddoubles puts the doubles before Camel's jars. -->
+    <profile>
+      <id>doubles</id>
+      <activation>
+        <property>
+          <name>doubles</name>
+        </property>
+      </activation>
+      <properties>
+        <doubles.skip>false</doubles.skip>
+        <first.classes>${project.build.testOutputDirectory}</first.classes>
+      </properties>
     </profile>
     <profile>
       <id>starter-camel-4.22</id>
