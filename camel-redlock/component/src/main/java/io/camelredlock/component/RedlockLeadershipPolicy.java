@@ -4,6 +4,7 @@ package io.camelredlock.component;
 import io.camelredlock.component.internal.camel.NamespacePolicy;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.drain.EarlyConsumerStop;
 import io.camelredlock.component.internal.fitness.RouteProgress;
 import io.camelredlock.component.internal.leader.ClusterViews;
 import io.camelredlock.component.internal.leader.NamespaceElection;
@@ -69,11 +70,21 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
             defaultValue = "0")
     private long resignWhenStuck;
 
+    @Metadata(
+            description =
+                    "Whether a master: route whose consumer Camel cannot suspend stops that consumer first, and then finishes"
+                            + " its exchanges, at an orderly change of leader. A source that misses the acknowledgement delivers such an item again.",
+            defaultValue = "false")
+    private boolean stopConsumerFirst;
+
     private @Nullable CamelContext camelContext;
 
     @Override
     public void onInit(Route route) {
         super.onInit(route);
+        if (stopConsumerFirst) {
+            EarlyConsumerStop.enableFor(route);
+        }
         namespace = namespace == null ? null : route.getCamelContext().resolvePropertyPlaceholders(namespace);
         RedlockClusterService service = clusterService != null ? clusterService : findService(route.getCamelContext());
         Guard guard = new Guard(service.views(), findNamespace(route), RouteNamespaces.stopsWithLeadership(route));
@@ -199,6 +210,19 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
      */
     public void setResignWhenStuck(long resignWhenStuck) {
         this.resignWhenStuck = RouteProgress.checkLimit(resignWhenStuck);
+    }
+
+    public boolean isStopConsumerFirst() {
+        return stopConsumerFirst;
+    }
+
+    /**
+     * Sets whether a consumer that Camel cannot suspend, such as that of {@code paho:}, stops before the steps of its route. Its running
+     * exchanges then finish at an orderly change of leader. The source may miss their acknowledgements and deliver them again. The
+     * route fails to start unless it begins with {@code master:}, and if it has {@code shutdownRoute(Defer)}.
+     */
+    public void setStopConsumerFirst(boolean stopConsumerFirst) {
+        this.stopConsumerFirst = stopConsumerFirst;
     }
 
     /** The namespace of a route, and whether its consumer stops when the leadership ends. */

@@ -63,7 +63,10 @@ enum AcceptedException {
                 !cell.input().isSuspendable()
                         && switch (fault) {
                             case DONE_TWICE -> true;
-                            case LOST -> flow.worksAfterAcknowledgement() || cell.input() == Input.NEVER_REDELIVERING;
+                            case LOST ->
+                                !cell.stopsConsumerFirst()
+                                        && (flow.worksAfterAcknowledgement()
+                                                || cell.input() == Input.NEVER_REDELIVERING);
                             case TWO_AT_ONCE -> flow == Flow.WIRE_TAP && !cell.isMaster();
                         };
         };

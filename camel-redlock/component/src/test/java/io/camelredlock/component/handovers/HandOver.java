@@ -121,9 +121,11 @@ final class HandOver {
                             : routes.from(uri).routePolicy(policy))
                     .routeId(namespace + "-" + count.incrementAndGet())
                     .routeGroup(namespace);
-            cell.flow()
-                    .extend(source.route(member.context, clustered), routes, clustered)
-                    .process(exchange -> work(name, exchange));
+            RouteDefinition first = source.route(member.context, clustered);
+            if (cell.stopsConsumerFirst()) {
+                first.routePolicy(TestRoutes.stopConsumerFirst());
+            }
+            cell.flow().extend(first, routes, clustered).process(exchange -> work(name, exchange));
         }));
     }
 

@@ -11,8 +11,13 @@ import java.util.stream.Stream;
  * One cell of the matrix.
  *
  * @param isMaster whether the routes use {@code master:}, and not {@code ClusteredRoutePolicy}
+ * @param stopsConsumerFirst whether the first route has the option that stops its consumer first
  */
-record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
+record HandOverCase(boolean isMaster, Input input, Flow flow, Event event, boolean stopsConsumerFirst) {
+
+    HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
+        this(isMaster, input, flow, event, false);
+    }
 
     static Stream<HandOverCase> all() {
         List<HandOverCase> cases = new ArrayList<>();
@@ -21,6 +26,7 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
                 for (Event event : Event.values()) {
                     cases.add(new HandOverCase(true, input, flow, event));
                     cases.add(new HandOverCase(false, input, flow, event));
+                    cases.add(new HandOverCase(true, input, flow, event, true));
                 }
             }
         }
@@ -28,6 +34,9 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
     }
 
     private boolean exists() {
+        if (stopsConsumerFirst && input.isSuspendable()) {
+            return false;
+        }
         if (!isMaster && flow == Flow.SEDA_IN_NAMESPACE) {
             // At the other events Camel's policy stops its routes in any order, and may wait for its time-out.
             // Before a move, that is harmless only if the sender has been suspended.
@@ -78,6 +87,7 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event) {
 
     @Override
     public String toString() {
-        return (isMaster ? "MASTER" : "POLICY") + "-" + input + "-" + flow + "-" + event;
+        return (isMaster ? "MASTER" : "POLICY") + "-" + input + "-" + flow + "-" + event
+                + (stopsConsumerFirst ? "-CONSUMER_FIRST" : "");
     }
 }

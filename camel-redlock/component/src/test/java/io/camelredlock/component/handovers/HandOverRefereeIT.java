@@ -37,6 +37,7 @@ final class HandOverRefereeIT {
 
     private static final int AT_ONCE = 40;
     private static final int SAMPLE = 16;
+    private static final int SAMPLE_OF_CONSUMER_FIRST = 4;
     private static final int SAMPLE_OF_EACH_REAL_PARTNER = 1;
 
     /** Routes with faults that the referee must find. */
@@ -89,18 +90,19 @@ final class HandOverRefereeIT {
                     .filter(cell -> cell.toString().matches(only))
                     .toList();
         }
-        List<HandOverCase> cases = new ArrayList<>(sample(input -> !input.isReal(), SAMPLE));
+        List<HandOverCase> cases =
+                new ArrayList<>(sample(cell -> !cell.input().isReal() && !cell.stopsConsumerFirst(), SAMPLE));
+        cases.addAll(sample(HandOverCase::stopsConsumerFirst, SAMPLE_OF_CONSUMER_FIRST));
         Stream.of(Input.values())
                 .filter(Input::isReal)
-                .forEach(real -> cases.addAll(sample(real::equals, SAMPLE_OF_EACH_REAL_PARTNER)));
+                .forEach(real -> cases.addAll(sample(cell -> cell.input() == real, SAMPLE_OF_EACH_REAL_PARTNER)));
         cases.addAll(CONTROLS.keySet());
         cases.addAll(LAST_ITEMS);
         return cases.stream().distinct().toList();
     }
 
-    private static List<HandOverCase> sample(Predicate<Input> inputs, int count) {
-        return Samples.of(
-                HandOverCase.all().filter(cell -> inputs.test(cell.input())).toList(), count);
+    private static List<HandOverCase> sample(Predicate<HandOverCase> kind, int count) {
+        return Samples.of(HandOverCase.all().filter(kind).toList(), count);
     }
 
     private static HandOverCase control(Input input, Flow flow) {

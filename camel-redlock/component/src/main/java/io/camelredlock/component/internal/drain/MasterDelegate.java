@@ -9,10 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.Consumer;
-import org.apache.camel.Processor;
 import org.apache.camel.Route;
 import org.apache.camel.StatefulService;
-import org.apache.camel.support.DefaultConsumer;
 import org.apache.camel.support.service.ServiceHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,8 +81,16 @@ public final class MasterDelegate {
         }
     }
 
+    /** Call this before camel-master hears whether this member leads. */
+    public void beforeEvent(boolean leads) {
+        remember();
+        if (!leads) {
+            input.earlyStop().stopStepsIfUnderWay();
+        }
+    }
+
     /** Call this before camel-master may drop the delegate. A start that is under way would still start it. */
-    public void remember() {
+    private void remember() {
         if (starting.isLocked() && of(master) instanceof Consumer present) {
             remembered = present;
         }
@@ -156,7 +162,7 @@ public final class MasterDelegate {
     /** A route that has started again has the same steps and the same endpoint. */
     private void stopOrphan(Consumer orphan) {
         if (ServiceHelper.isStarted(route.getConsumer())) {
-            detachSteps(orphan);
+            ConsumerSteps.detach(route, orphan);
             orphan.stop();
         } else {
             ServiceHelper.stopService(orphan, orphan.getEndpoint());
@@ -175,21 +181,10 @@ public final class MasterDelegate {
 
     /** Stops a suspended delegate, which may block. Leaves it to Camel if the steps of the route would stop with it. */
     void stopIfSuspended() {
-        if (of(master) instanceof Consumer present && ServiceHelper.isSuspended(present) && detachSteps(present)) {
+        if (of(master) instanceof Consumer present
+                && ServiceHelper.isSuspended(present)
+                && ConsumerSteps.detach(route, present)) {
             present.stop();
         }
-    }
-
-    /**
-     * A consumer stops the steps of its route, and with them each repository, bean and error handler that they share with
-     * other routes. No API lists those. So the consumer gets a processor that is no service, and Camel stops the steps with the route.
-     */
-    @SuppressWarnings("UnnecessaryMethodReference") // it hides that the steps are a service
-    private boolean detachSteps(Consumer delegate) {
-        Processor steps = route.getProcessor();
-        return delegate instanceof DefaultConsumer
-                && steps.equals(delegate.getProcessor())
-                && PrivateFields.write(
-                        DefaultConsumer.class, delegate, "processor", Processor.class, (Processor) steps::process);
     }
 }

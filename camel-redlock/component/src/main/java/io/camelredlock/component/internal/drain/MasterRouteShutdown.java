@@ -102,6 +102,11 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         return of(route).filter(known -> known.delegate.connectsUnseen()).isPresent();
     }
 
+    /** Whether the last stop or drain could not close the route's input, because Camel cannot suspend its delegate. */
+    public static boolean wasDelegateLeftOpen(Route route) {
+        return of(route).filter(known -> known.input.wasLeftOpen()).isPresent();
+    }
+
     /** Returns the view of a started route, null, or {@link PrivateFields#UNKNOWN}. */
     public static @Nullable Object viewOf(Route route) {
         Consumer master = route.getConsumer();
@@ -119,6 +124,10 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
 
     RouteInputGate input() {
         return input;
+    }
+
+    public EarlyConsumerStop earlyStop() {
+        return input.earlyStop();
     }
 
     public MasterDelegate delegate() {

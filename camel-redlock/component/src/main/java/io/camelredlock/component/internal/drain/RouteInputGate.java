@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.Route;
 import org.apache.camel.ShutdownRoute;
@@ -28,11 +29,23 @@ import org.slf4j.LoggerFactory;
  */
 final class RouteInputGate {
 
+    /** How a consumer has been asked to finish. */
+    private enum Closing {
+        SUSPENDED,
+        /** It stops after its work, by its own wish or the route's. */
+        DEFERRED,
+        /** It stops without its steps. */
+        STOPPED,
+        /** It goes on consuming, so its work may never end. */
+        IMPOSSIBLE
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(RouteInputGate.class);
 
     private final Route route;
     private final Supplier<@Nullable Object> consumers;
     private final ShutdownRoute configured;
+    private final EarlyConsumerStop earlyStop;
     private final Map<AggregateProcessor, Boolean> forces = new ConcurrentHashMap<>();
 
     /**
@@ -47,18 +60,28 @@ final class RouteInputGate {
     /** The consumer that has been asked to finish. */
     private volatile @Nullable Object finishing;
 
-    /** Whether the work of that consumer will end. It may never end if the consumer cannot be suspended. */
-    private volatile boolean waitsForWork;
+    private volatile Closing closing = Closing.IMPOSSIBLE;
 
     /** The supplier returns the present consumer, which changes with each term. */
     RouteInputGate(Route route, Supplier<@Nullable Object> consumers) {
         this.route = route;
         this.consumers = consumers;
+        this.earlyStop = new EarlyConsumerStop(route);
         this.configured = route.getShutdownRoute();
         this.steps = route.getServices().stream()
                 .filter(service -> service instanceof Processor && service instanceof ShutdownAware)
                 .map(ShutdownAware.class::cast)
                 .toList();
+    }
+
+    EarlyConsumerStop earlyStop() {
+        return earlyStop;
+    }
+
+    /** Whether the last consumer was left open because it cannot be suspended, also after camel-master has dropped it. */
+    boolean wasLeftOpen() {
+        Object asked = finishing;
+        return asked != null && closing == Closing.IMPOSSIBLE && !(asked instanceof Suspendable);
     }
 
     /** Says whether the route is stopping, which takes effect at once. */
@@ -80,7 +103,8 @@ final class RouteInputGate {
 
     /** Whether a running consumer has not been asked to finish yet. */
     boolean isOpen() {
-        return !isFinishing() && ServiceHelper.isStarted(consumers.get());
+        Object consumer = consumers.get();
+        return !isFinishing() && (ServiceHelper.isStarted(consumer) || earlyStop.hasClosed(consumer));
     }
 
     /** Whether the consumer starts no more work. */
@@ -92,7 +116,7 @@ final class RouteInputGate {
 
     /** Whether the consumer has been asked to finish, and its work will end. */
     boolean canFinish() {
-        return isFinishing() && waitsForWork;
+        return isFinishing() && closing != Closing.IMPOSSIBLE;
     }
 
     /** Counts the exchanges and messages that a stop of the consumer would lose; 0 unless it is finishing. */
@@ -112,7 +136,13 @@ final class RouteInputGate {
         if (!canFinish()) {
             return 0;
         }
-        int pending = finishing instanceof ShutdownAware aware ? aware.getPendingExchangesSize() : 0;
+        boolean hasYetToStop =
+                closing == Closing.STOPPED && (earlyStop.isUnderWay() || !ServiceHelper.isStopped(finishing));
+        return (hasYetToStop ? 1 : 0) + exchangesOf(finishing);
+    }
+
+    private int exchangesOf(@Nullable Object consumer) {
+        int pending = consumer instanceof ShutdownAware aware ? aware.getPendingExchangesSize() : 0;
         return pending
                 + route.getCamelContext().getInflightRepository().size(route.getRouteId())
                 + (stopping ? RunningCompletions.beforeStop(route) : RunningCompletions.count(route));
@@ -130,8 +160,14 @@ final class RouteInputGate {
     synchronized void adjust() {
         Object consumer = consumers.get();
         boolean wanted = stopping || givingUp;
-        if (wanted && !isFinishing() && (ServiceHelper.isStarted(consumer) || ServiceHelper.isSuspended(consumer))) {
-            finish(consumer);
+        boolean mayHaveWork = ServiceHelper.isStarted(consumer)
+                || ServiceHelper.isSuspended(consumer)
+                || earlyStop.hasClosed(consumer);
+        if (wanted && !isFinishing() && mayHaveWork) {
+            closing = close(consumer);
+            finishing = consumer;
+        } else if (wanted && isFinishing() && closing == Closing.STOPPED && consumer instanceof Consumer stopped) {
+            earlyStop.begin(stopped); // its restart after an earlier drain may have been under way
         } else if (!wanted && isFinishing()) {
             resume(consumer);
         }
@@ -141,11 +177,21 @@ final class RouteInputGate {
      * A deferred consumer, such as that of {@code seda:}, keeps consuming, because other routes may feed it. The call of
      * {@code deferShutdown} also tells a polling consumer whether to complete its batch.
      */
-    private void finish(@Nullable Object consumer) {
-        boolean deferred = configured == ShutdownRoute.Defer
-                || (consumer instanceof ShutdownAware aware && aware.deferShutdown(route.getShutdownRunningTask()));
-        waitsForWork = deferred || (consumer instanceof Suspendable && suspend(consumer));
-        finishing = consumer;
+    private Closing close(@Nullable Object consumer) {
+        if (earlyStop.hasClosed(consumer)) {
+            return Closing.STOPPED;
+        }
+        if (configured == ShutdownRoute.Defer
+                || (consumer instanceof ShutdownAware aware && aware.deferShutdown(route.getShutdownRunningTask()))) {
+            return Closing.DEFERRED;
+        }
+        if (consumer instanceof Suspendable) {
+            return suspend(consumer) ? Closing.SUSPENDED : Closing.IMPOSSIBLE;
+        }
+        boolean stops = EarlyConsumerStop.isEnabledFor(route)
+                && consumer instanceof Consumer running
+                && earlyStop.begin(running);
+        return stops ? Closing.STOPPED : Closing.IMPOSSIBLE;
     }
 
     private boolean suspend(Object consumer) {
@@ -168,6 +214,12 @@ final class RouteInputGate {
         }
         if (consumer instanceof SuspendableService suspended && suspended.isSuspended()) {
             suspended.resume();
+        } else if (closing == Closing.DEFERRED
+                && configured != ShutdownRoute.Defer
+                && consumer instanceof Consumer deferred) {
+            DeafConsumerRestart.Request request = new DeafConsumerRestart.Request(
+                    deferred, earlyStop, () -> deferred.equals(consumers.get()), () -> exchangesOf(deferred) == 0);
+            DeafConsumerRestart.of(route).ifPresent(restart -> restart.request(request));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
@@ -53,6 +54,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
     private final Route route;
     private final List<String> namespaces;
     private final LongSupplier clock;
+    private final CutExchangeWarning cutWarning;
 
     /** A caller may send a copy whose unit of work has ended with its original, and runs no completion any more. */
     private final boolean isCalled;
@@ -64,20 +66,22 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
 
     private volatile @Nullable Thread stopsContext;
 
-    private RunningCompletions(Route route, List<String> namespaces, LongSupplier clock) {
+    private RunningCompletions(
+            Route route, List<String> namespaces, LongSupplier clock, Predicate<Route> wasDelegateLeftOpen) {
         this.route = route;
         this.namespaces = namespaces;
         this.clock = clock;
+        this.cutWarning = new CutExchangeWarning(route, this::term, wasDelegateLeftOpen);
         this.isCalled = EndpointInspector.isOf(route.getEndpoint(), "direct", "kamelet");
     }
 
     /** Called before each start of the route's consumer. A restart keeps the route's advice, but drops its services. */
-    public static void attachTo(Route route, Terms service, LongSupplier clock) {
+    public static void attachTo(Route route, Terms service, LongSupplier clock, Predicate<Route> wasDelegateLeftOpen) {
         List<String> namespaces = RouteNamespaces.namespacesOf(route).distinct().toList();
         if (!namespaces.isEmpty() && route.getProcessor() instanceof InternalProcessor steps) {
             RunningCompletions known = of(route);
             if (known == null) {
-                known = new RunningCompletions(route, namespaces, clock);
+                known = new RunningCompletions(route, namespaces, clock, wasDelegateLeftOpen);
                 steps.addAdvice(known);
             }
             known.services.add(service);
@@ -175,6 +179,7 @@ public final class RunningCompletions implements CamelInternalProcessorAdvice<Lo
         if (unit == null || term == null || term == 0) {
             return;
         }
+        cutWarning.check(exchange, term);
         LastCompletion last = new LastCompletion(term);
         if (!isCalled && unit.routeStackLevel() <= 1) {
             unit.addSynchronization(last);

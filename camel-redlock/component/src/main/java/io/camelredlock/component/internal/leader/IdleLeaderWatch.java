@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.leader;
 
+import io.camelredlock.component.internal.drain.DeafConsumerRestart;
 import io.camelredlock.component.internal.drain.RoutesByNamespace;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after leaders whose routes do not work. It retries failed {@code master:} consumers, and resigns when no route
- * has worked for too long. The timer thread only triggers the checks, because they ask the application's consumers.
+ * Looks after leaders whose routes do not work. It retries failed {@code master:} consumers, restarts deaf ones, and
+ * resigns when no route has worked for too long. The timer thread only triggers the checks, because they ask the application's consumers.
  */
 public final class IdleLeaderWatch {
 
@@ -95,6 +96,9 @@ public final class IdleLeaderWatch {
             for (Route route : masters) {
                 retries.computeIfAbsent(route, first -> new MasterConsumerRetry(route, term, now))
                         .check(now, engine.routes());
+            }
+            for (Route route : routes.under(election.namespace())) {
+                DeafConsumerRestart.of(route).ifPresent(restart -> restart.advance(this::takesWork, now));
             }
         }
 

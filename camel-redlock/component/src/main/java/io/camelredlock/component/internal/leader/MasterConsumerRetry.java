@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts the consumer of one {@code master:} route again after it has failed to start, with growing pauses, for as long
  * as one term lasts. camel-master gives up after 5 s whatever its options say. No route controller steps in, because the
- * route itself has started.
+ * route itself has started. A consumer that was stopped for a drain starts without a pause when that drain is called off.
  *
  * <p>If camel-master has created the consumer, this class starts that same object, so camel-master still stops it at the
  * end of the term. If not, camel-master hears of the leadership again, and makes a new attempt itself.
@@ -69,19 +69,22 @@ public final class MasterConsumerRetry {
             warnIfNotAttached(master);
         }
         boolean isDown = delegate == null || (delegate instanceof StatefulService consumer && consumer.isStopped());
-        if (master == null
-                || !isDown
-                || master.isRetrying()
-                || master.delegate().connectsUnseen()
-                || !isWanted(master)) {
+        if (master == null || !isDown || isChanging(master) || !isWanted(master)) {
             quietSinceNanos = nowNanos;
-        } else if (TimeUnit.NANOSECONDS.toMillis(nowNanos - quietSinceNanos) >= pauseMillis()) {
+        } else if ((attempts == 0 && master.earlyStop().hasClosed(delegate))
+                || TimeUnit.NANOSECONDS.toMillis(nowNanos - quietSinceNanos) >= pauseMillis()) {
             quietSinceNanos = nowNanos;
             attempts++;
             long nextPause = pauseMillis();
             master.setRetrying(true); // before the attempt checks the term, so that it or a new drain sees the other
             threads.execute(() -> attempt(master, delegate, nextPause));
         }
+    }
+
+    private static boolean isChanging(MasterRouteShutdown master) {
+        return master.isRetrying()
+                || master.delegate().connectsUnseen()
+                || master.earlyStop().isUnderWay();
     }
 
     private void warnIfNotAttached(@Nullable MasterRouteShutdown master) {

@@ -170,8 +170,8 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
     }
 
     /** Call this before camel-master hears of the leadership. */
-    void beforeEvent() {
-        delegate.ifPresent(MasterDelegate::remember);
+    void beforeEvent(boolean leads) {
+        delegate.ifPresent(known -> known.beforeEvent(leads));
     }
 
     /** camel-master calls this right before it stops its delegate, whoever stops the consumer of the route. */

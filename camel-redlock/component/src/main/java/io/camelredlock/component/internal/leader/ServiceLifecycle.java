@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.leader;
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.internal.balance.PartitionRoutes;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.drain.DeafConsumerRestart;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.drain.RunningCompletions;
 import io.camelredlock.component.internal.engine.CamelEngine;
@@ -126,7 +127,8 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
             if (RouteNamespaces.isMaster(route)) {
                 MasterRouteShutdown.attachTo(route, this::nanos);
             }
-            RunningCompletions.attachTo(route, terms, this::nanos);
+            DeafConsumerRestart.attachTo(route);
+            RunningCompletions.attachTo(route, terms, this::nanos, MasterRouteShutdown::wasDelegateLeftOpen);
         }
     }
 

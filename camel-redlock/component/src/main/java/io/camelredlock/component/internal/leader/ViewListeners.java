@@ -250,7 +250,8 @@ public final class ViewListeners {
 
         private void deliverChanges(Update update) {
             if (listener instanceof CamelClusterEventListener.Leadership leadership && !update.equals(delivered)) {
-                masterStart.ifPresent(MasterConsumerStarter::beforeEvent);
+                masterStart.ifPresent(start ->
+                        callListener(() -> start.beforeEvent(update.state().leads())));
                 delivered = update;
                 callListener(() ->
                         leadership.leadershipChanged(view, view.getLeader().orElse(null)));

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.drain;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.camel.RouteStopState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.apache.camel.Consumer;
+import org.apache.camel.Route;
+import org.apache.camel.Service;
+import org.apache.camel.Suspendable;
+import org.apache.camel.util.URISupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restarts a consumer that a called-off drain has left deaf. Some cloud subscribers stop receiving when they are asked to defer
+ * their stop, and only a new start undoes that. Nothing shows this, so a route has this service only if its kind of consumer is known
+ * for it, or if it has {@code stopConsumerFirst}. The restart waits for the running exchanges, which need the connection to acknowledge.
+ *
+ * <p>Behind {@code master:}, this class only stops the consumer, and {@code MasterConsumerRetry} starts it. Thread-safe.
+ */
+public final class DeafConsumerRestart implements Service {
+
+    static final List<String> KINDS = List.of("google.pubsub", "azure.eventhubs", "azure.servicebus");
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeafConsumerRestart.class);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    /** A consumer that has deferred its stop, whether the route still has it, and whether its exchanges have ended. */
+    record Request(Consumer consumer, EarlyConsumerStop stop, BooleanSupplier isPresent, BooleanSupplier isIdle) {}
+
+    private final Route route;
+    private final AtomicReference<@Nullable Request> open = new AtomicReference<>();
+    private @Nullable Long failedNanos;
+
+    private DeafConsumerRestart(Route route) {
+        this.route = route;
+    }
+
+    /** Call this before each start of the route's consumer. */
+    public static void attachTo(Route route) {
+        if (RouteNamespaces.stopsWithLeadership(route)
+                && (EarlyConsumerStop.isEnabledFor(route)
+                        || EndpointInspector.kindsOf(route.getEndpoint()).stream()
+                                .anyMatch(KINDS::contains))
+                && of(route).isEmpty()) {
+            route.getServices().add(new DeafConsumerRestart(route));
+        }
+    }
+
+    public static Optional<DeafConsumerRestart> of(Route route) {
+        return Optional.ofNullable(RouteStopState.serviceOf(route, DeafConsumerRestart.class));
+    }
+
+    /** A suspendable consumer, such as that of {@code seda:}, goes on consuming when it defers its stop. */
+    void request(Request request) {
+        if (!(request.consumer() instanceof Suspendable)) {
+            open.set(request);
+        }
+    }
+
+    /** Takes the next step of a requested restart, which may block. Call it regularly while the member leads. */
+    public synchronized void advance(BooleanSupplier takesWork, long nowNanos) {
+        Request request = open.get();
+        if (request == null
+                || request.stop().isUnderWay()
+                || !takesWork.getAsBoolean()
+                || RouteStopState.isDue(route)) {
+            return;
+        }
+        Consumer consumer = request.consumer();
+        boolean isMaster = RouteNamespaces.isMaster(route);
+        boolean isDone;
+        if (!request.isPresent().getAsBoolean()) {
+            isDone = true; // a later term has its own consumer
+        } else if (request.stop().hasClosed(consumer)) {
+            isDone = isMaster || startUnderPolicy(consumer, nowNanos);
+        } else {
+            isDone = request.isIdle().getAsBoolean() && (!request.stop().begin(consumer) || isMaster);
+        }
+        if (isDone) {
+            open.compareAndSet(request, null);
+        }
+    }
+
+    private boolean startUnderPolicy(Consumer consumer, long nowNanos) {
+        if (failedNanos != null && nowNanos - failedNanos < RETRY.toNanos()) {
+            return false;
+        }
+        try {
+            consumer.start();
+        } catch (RuntimeException failed) {
+            failedNanos = nowNanos;
+            LOG.warn(
+                    "The consumer of route '{}' failed to start again after a move was called off, so the route does no work."
+                            + " This member tries again in {} ms. The cause is {}",
+                    route.getRouteId(),
+                    RETRY.toMillis(),
+                    URISupport.sanitizeUri(failed.toString()));
+            return false;
+        }
+        if (RouteStopState.isDue(route)) {
+            consumer.stop(); // the policy may have found it stopped a moment ago
+        }
+        return true;
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop() {
+        open.set(null);
+    }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.drain;
+
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import org.apache.camel.Consumer;
+import org.apache.camel.Route;
+import org.apache.camel.ShutdownRoute;
+import org.apache.camel.support.service.ServiceHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stops a consumer without the steps of its route. With {@code stopConsumerFirst}, that takes the place of a suspension. Thread-safe.
+ *
+ * <p>{@link RouteInputGate} begins the stop when a drain begins, so the namespace's queues and aggregators still run, and the drain
+ * waits for them as behind a suspended consumer. The stop has its own thread, because a consumer may wait for an exchange that
+ * never ends. Afterwards the consumer gets its steps back, so that camel-master stops them at the end of the term. If the drain is
+ * called off, {@code MasterConsumerRetry} starts the same consumer again.
+ */
+public final class EarlyConsumerStop {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EarlyConsumerStop.class);
+    private static final String ENABLED = "CamelRedlockStopConsumerFirst";
+
+    private final Route route;
+    private volatile @Nullable Consumer last;
+    private volatile boolean isUnderWay;
+
+    EarlyConsumerStop(Route route) {
+        this.route = route;
+    }
+
+    /** Gives the route {@code stopConsumerFirst}, and refuses a route on which that would have no effect. */
+    public static void enableFor(Route route) {
+        String subject = "route '" + route.getRouteId() + "' has stopConsumerFirst";
+        if (!RouteNamespaces.isMaster(route)) {
+            throw new IllegalArgumentException(
+                    subject
+                            + ", which works only behind master:. Begin the route with master:NAMESPACE:, or remove the option");
+        }
+        if (route.getShutdownRoute() == ShutdownRoute.Defer) {
+            throw new IllegalArgumentException(
+                    subject + ", but shutdownRoute(Defer) stops its consumer last. Remove one of the two");
+        }
+        route.getProperties().put(ENABLED, true);
+    }
+
+    static boolean isEnabledFor(Route route) {
+        return route.getProperties().containsKey(ENABLED);
+    }
+
+    /** Begins to stop the consumer if it runs. Returns false, and leaves it running, if its steps would stop with it. */
+    synchronized boolean begin(Consumer consumer) {
+        if (isUnderWay || !ServiceHelper.isStarted(consumer)) {
+            return true;
+        }
+        if (!ConsumerSteps.detach(route, consumer)) {
+            LOG.warn(
+                    "Cannot stop the consumer of route '{}' before its steps, because {} does not hold them as Camel's"
+                            + " DefaultConsumer does. So stopConsumerFirst has no effect, and running exchanges may fail."
+                            + " Move their work into an unclustered route behind direct:",
+                    route.getRouteId(),
+                    consumer.getClass().getName());
+            return false;
+        }
+        isUnderWay = true;
+        last = consumer;
+        route.getCamelContext()
+                .getExecutorServiceManager()
+                .newThread("RedlockConsumerStop", () -> stop(consumer))
+                .start();
+        return true;
+    }
+
+    private void stop(Consumer consumer) {
+        try {
+            consumer.stop();
+        } catch (RuntimeException failed) {
+            LOG.warn(
+                    "Cannot stop the consumer of route '{}'. Restart this member if it goes on consuming",
+                    route.getRouteId(),
+                    failed);
+        } finally {
+            ConsumerSteps.attach(route, consumer);
+            isUnderWay = false;
+        }
+    }
+
+    public boolean isUnderWay() {
+        return isUnderWay;
+    }
+
+    /** Whether this class stops the consumer or has stopped it, and it does not run again yet. */
+    public boolean hasClosed(@Nullable Object consumer) {
+        return consumer != null && consumer == last && (isUnderWay || !ServiceHelper.isStarted(consumer));
+    }
+
+    /** After a time-out or a lost lease, camel-master would wait for this stop, and so let the running exchanges go on. */
+    void stopStepsIfUnderWay() {
+        if (isUnderWay) {
+            ServiceHelper.stopService(route.getProcessor());
+        }
+    }
+}
