@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
 import org.apache.camel.spi.SynchronizationRouteAware;
-import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /** Reports that one exchange has finished. It stays with that exchange when Camel moves the other completions. Thread-safe. */
@@ -52,9 +51,8 @@ final class ExchangeEndReporter extends OrderedCompletion implements Synchroniza
 
     @Override
     public boolean isOwnedBy(Exchange exchange) {
-        UnitOfWork unit = lineage.unit();
         return !done
-                && ((unit != null && ParallelParts.isSameUnit(unit, exchange.getUnitOfWork()))
+                && (ParallelParts.isSameUnit(lineage.unit().get(), exchange.getUnitOfWork())
                         || exchange.getExchangeExtension().containsOnCompletion(this));
     }
 

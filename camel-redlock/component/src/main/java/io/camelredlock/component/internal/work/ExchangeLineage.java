@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.camel.Exchange;
-import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,15 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param isCodesCopy whether code has copied it into a route, where it runs in the unit of work of its original
  */
 record ExchangeLineage(
-        String exchangeId,
-        List<StepInProgress> origins,
-        @Nullable UnitOfWork unit,
-        boolean isCodesCopy,
-        Thread thread) {
+        String exchangeId, List<StepInProgress> origins, UnitReference unit, boolean isCodesCopy, Thread thread) {
 
     /** Returns the lineage of Java code that no step has called. */
     static ExchangeLineage ofThread() {
-        return new ExchangeLineage("", List.of(), null, false, Thread.currentThread());
+        return new ExchangeLineage("", List.of(), UnitReference.to(null), false, Thread.currentThread());
     }
 
     static ExchangeLineage of(Exchange exchange) {
@@ -36,7 +31,11 @@ record ExchangeLineage(
             step = step.hasStopped() ? null : step.origin();
         }
         return new ExchangeLineage(
-                exchange.getExchangeId(), origins, exchange.getUnitOfWork(), isCodesCopy, Thread.currentThread());
+                exchange.getExchangeId(),
+                origins,
+                UnitReference.to(exchange.getUnitOfWork()),
+                isCodesCopy,
+                Thread.currentThread());
     }
 
     /** Whether the original with this id, and each copy between the two, waits for the exchange. It may block for a moment. */
@@ -78,18 +77,5 @@ record ExchangeLineage(
                 || origins.stream()
                         .takeWhile(step -> step.waitsFor(thread))
                         .anyMatch(step -> step.exchangeId().equals(other.exchangeId));
-    }
-
-    /** Whether other exchanges may run in its unit of work at the same time. */
-    boolean runsBesideOthers() {
-        return isCodesCopy || (unit != null && PartUnitOfWork.behind(unit) != unit);
-    }
-
-    /**
-     * Whether both exchanges run in one unit of work. {@link ParallelParts} gives each parallel part a stand-in for the
-     * shared unit, so this compares by identity and counts those as different.
-     */
-    boolean sharesUnitWith(ExchangeLineage other) {
-        return unit != null && unit == other.unit;
     }
 }

@@ -241,7 +241,7 @@ public final class ExchangeLock {
      */
     public void beginTurn(ReentryTurn turn, Exchange exchange) {
         turns.begin(turn, exchange, () -> {
-            if (turn.entrant.runsBesideOthers() && entries.endAll(turn.entrant.exchangeId()) && isManual()) {
+            if (turn.runsBesideOthers() && entries.endAll(turn.entrant.exchangeId()) && isManual()) {
                 release();
             }
         });

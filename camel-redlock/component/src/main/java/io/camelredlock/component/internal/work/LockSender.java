@@ -40,25 +40,28 @@ final class LockSender {
 
     private final boolean hasAcquired;
 
-    /** Null before the first step of a queued exchange. */
+    /** Null before the first step of a queued exchange, and after the end, because its copies would keep it in the heap. */
     private volatile @Nullable UnitOfWork unit;
 
     private volatile List<SenderShare> shares = List.of();
+    private volatile boolean hasArrived;
     private volatile boolean finished;
 
     LockSender(ExchangeLineage lineage, @Nullable LockSender previous) {
         this.lineage = lineage;
         this.previous = previous;
         this.hasAcquired = previous == null;
-        this.unit = lineage.unit();
+        this.unit = lineage.unit().get();
+        this.hasArrived = unit != null;
     }
 
     boolean hasArrived() {
-        return unit != null;
+        return hasArrived;
     }
 
     void arriveIn(Exchange exchange) {
         unit = exchange.getUnitOfWork();
+        hasArrived = exchange.getUnitOfWork() != null;
         previous = null; // A route that feeds itself would build an endless chain.
     }
 
@@ -139,7 +142,9 @@ final class LockSender {
     /** Returns the shares, which the caller must end or leave to a transaction. */
     List<SenderShare> finish() {
         finished = true;
-        return takeShares();
+        List<SenderShare> taken = takeShares();
+        unit = null;
+        return taken;
     }
 
     private List<SenderShare> takeShares() {

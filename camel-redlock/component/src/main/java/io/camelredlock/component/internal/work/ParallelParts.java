@@ -27,7 +27,7 @@ public final class ParallelParts extends OrderedCompletion {
             new ProtectedExchangeProperty<>("CamelRedlockParallelPart");
 
     private final String wholeId;
-    private final UnitOfWork shared;
+    private final UnitReference shared;
     private final boolean hadCaught;
 
     /** Set if the exchange that is being split is itself a parallel part of an enclosing split. */
@@ -42,7 +42,7 @@ public final class ParallelParts extends OrderedCompletion {
     private ParallelParts(Exchange whole) {
         super(PARTS_END);
         wholeId = whole.getExchangeId();
-        shared = whole.getUnitOfWork();
+        shared = UnitReference.to(whole.getUnitOfWork());
         hadCaught = WorkEnd.hasCaught(whole);
         outer = partOf(whole);
     }
@@ -78,8 +78,8 @@ public final class ParallelParts extends OrderedCompletion {
     }
 
     /** Whether both are the same unit of work, or stand for it in its parts. */
-    public static boolean isSameUnit(UnitOfWork one, @Nullable UnitOfWork other) {
-        return other != null && PartUnitOfWork.behind(one).equals(PartUnitOfWork.behind(other));
+    public static boolean isSameUnit(@Nullable UnitOfWork one, @Nullable UnitOfWork other) {
+        return one != null && other != null && PartUnitOfWork.behind(one).equals(PartUnitOfWork.behind(other));
     }
 
     /** A copy of a part belongs to that part for as long as it shares the unit of work. */
@@ -87,7 +87,7 @@ public final class ParallelParts extends OrderedCompletion {
         ParallelParts run = RUN.get(exchange);
         if (run == null
                 || run.wholeId.equals(exchange.getExchangeId())
-                || !isSameUnit(run.shared, exchange.getUnitOfWork())) {
+                || !isSameUnit(run.shared.get(), exchange.getUnitOfWork())) {
             return null;
         }
         PartUnitOfWork part = PART.get(exchange);
@@ -104,7 +104,10 @@ public final class ParallelParts extends OrderedCompletion {
     }
 
     private void addToWhole(Synchronization completion) {
-        (outer == null ? shared : outer.unit()).addSynchronization(completion);
+        UnitOfWork whole = outer == null ? shared.get() : outer.unit();
+        if (whole != null) { // Nobody could have run the completions of a collected unit.
+            whole.addSynchronization(completion);
+        }
     }
 
     void partEnded(Exchange part, List<Synchronization> completions) {

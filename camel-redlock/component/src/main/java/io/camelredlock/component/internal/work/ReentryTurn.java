@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ public final class ReentryTurn {
     private final CompletableFuture<?> deserted = new CompletableFuture<>();
 
     final ExchangeLineage entrant;
+
+    /** The entrant's unit of work. The turn holds it, so that the collector cannot change an answer. */
+    final @Nullable UnitOfWork unit;
 
     /** Whether Java code asks, whose turn belongs to its thread. */
     final boolean isCall;
@@ -47,6 +51,7 @@ public final class ReentryTurn {
 
     ReentryTurn(ExchangeLineage entrant, boolean isCall) {
         this.entrant = entrant;
+        this.unit = entrant.unit().get();
         this.isCall = isCall;
     }
 
@@ -72,6 +77,19 @@ public final class ReentryTurn {
         return deserted;
     }
 
+    /** Whether other exchanges may run in the entrant's unit of work at the same time. */
+    boolean runsBesideOthers() {
+        return entrant.isCodesCopy() || (unit != null && PartUnitOfWork.behind(unit) != unit);
+    }
+
+    /**
+     * Whether the entrant runs in one unit of work with the other exchange. {@link ParallelParts} gives each parallel part a
+     * stand-in for the shared unit, so this compares by identity and counts those as different.
+     */
+    boolean sharesUnitWith(ExchangeLineage other) {
+        return unit != null && other.unit().is(unit);
+    }
+
     /** Whether the entrant waits for the other one, which may therefore work within this turn. */
     boolean waitsFor(ReentryTurn other) {
         ExchangeLineage inner = other.entrant;
@@ -82,6 +100,6 @@ public final class ReentryTurn {
         }
         // Sequential parts that share a unit of work have no end of their own, so they inherit each other's turn.
         return inner.isWithin(entrant)
-                || (!entrant.isCodesCopy() && inner.sharesUnitWith(entrant) && inner.keepsPaceWith(entrant));
+                || (!entrant.isCodesCopy() && other.sharesUnitWith(entrant) && inner.keepsPaceWith(entrant));
     }
 }

@@ -185,8 +185,7 @@ public final class ReentryTurns {
         Optional<ReentryTurn> earlier = turn.isCall ? Optional.empty() : newestOfStep();
         Optional<ExchangeLineage> host = earlier.map(other -> other.entrant).or(this::holder);
         if (!turn.isCall
-                && (turn.entrant.unit() == null
-                        || host.filter(same -> isSame(turn.entrant, same)).isPresent())) {
+                && (turn.unit == null || host.filter(same -> isSame(turn, same)).isPresent())) {
             turn.stay = earlier.orElse(null);
             earlier.ifPresent(other -> other.entries++);
             return true;
@@ -206,8 +205,9 @@ public final class ReentryTurns {
     }
 
     /** Whether the inner exchange can never work beside the outer one, and so needs no turn of its own. */
-    private static boolean isSame(ExchangeLineage inner, ExchangeLineage outer) {
-        return inner.exchangeId().equals(outer.exchangeId()) || (!inner.isCodesCopy() && inner.sharesUnitWith(outer));
+    private static boolean isSame(ReentryTurn inner, ExchangeLineage outer) {
+        return inner.entrant.exchangeId().equals(outer.exchangeId())
+                || (!inner.entrant.isCodesCopy() && inner.sharesUnitWith(outer));
     }
 
     @GuardedBy("this")
@@ -296,7 +296,7 @@ public final class ReentryTurns {
 
     private synchronized List<ReentryTurn> turnsOf(ReentryTurn asking) {
         return open.stream()
-                .filter(turn -> !turn.isCall && turn.waitsFor(asking) && isSame(asking.entrant, turn.entrant))
+                .filter(turn -> !turn.isCall && turn.waitsFor(asking) && isSame(asking, turn.entrant))
                 .toList();
     }
 

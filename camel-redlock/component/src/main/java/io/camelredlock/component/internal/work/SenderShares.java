@@ -34,10 +34,7 @@ public final class SenderShares {
 
     /** The shares from the latest send. A release step finds them here even if they have ended, and so does not fail by chance. */
     private record Sent(
-            String senderId,
-            @Nullable UnitOfWork unit,
-            @Nullable StepInProgress origin,
-            List<SenderShare> shares) {}
+            String senderId, UnitReference unit, @Nullable StepInProgress origin, List<SenderShare> shares) {}
 
     /** Compares by identity, which tells the stand-ins of parallel parts from the unit that they share. */
     private record Unit(@Nullable UnitOfWork work) {
@@ -61,11 +58,13 @@ public final class SenderShares {
             all.add(share);
             return all;
         });
-        share.ended().thenRun(() -> remove(unit, share));
-        share.lock().lease().addListener((lease, loss) -> remove(unit, share)); // The sender may never complete.
+        UnitReference listed = UnitReference.to(unit); // A lease keeps its listeners long after the share.
+        share.ended().thenRun(() -> remove(listed.get(), share));
+        // The sender may never complete.
+        share.lock().lease().addListener((lease, loss) -> remove(listed.get(), share));
     }
 
-    static void remove(UnitOfWork unit, SenderShare share) {
+    static void remove(@Nullable UnitOfWork unit, SenderShare share) {
         OWN.computeIfPresent(new Unit(unit), (same, all) -> all.remove(share) && all.isEmpty() ? null : all);
     }
 
@@ -107,15 +106,15 @@ public final class SenderShares {
         }
         ExchangeLineage lineage = ExchangeLineage.of(exchange);
         List<@Nullable UnitOfWork> units = new ArrayList<>();
-        units.add(lineage.unit());
-        if (lineage.origins().stream().anyMatch(step -> isListed(step.unit()))) {
+        units.add(exchange.getUnitOfWork());
+        if (lineage.origins().stream().anyMatch(step -> isListed(step.unit().get()))) {
             for (StepInProgress step : lineage.origins()) {
                 lineage.settle(step::equals);
                 if (!step.waitsFor(lineage.thread())) {
-                    units.removeIf(unit -> unit == step.unit()); // A copy that was sent away may still be in that unit.
+                    units.removeIf(step.unit()::is); // A copy that was sent away may still be in that unit.
                     break;
                 }
-                units.add(step.unit());
+                units.add(step.unit().get());
             }
         }
         return units.stream()
@@ -149,7 +148,7 @@ public final class SenderShares {
         return sent != null
                         && sent.senderId().equals(copy.getProperty(ExchangePropertyKey.CORRELATION_ID))
                         && sent.origin() == StepInProgress.originOf(copy)
-                ? ownedBy(sent.unit())
+                ? ownedBy(sent.unit().get())
                 : List.of();
     }
 
@@ -168,7 +167,11 @@ public final class SenderShares {
         if (!shares.isEmpty()) {
             SENT.set(
                     sender,
-                    new Sent(sender.getExchangeId(), sender.getUnitOfWork(), StepInProgress.originOf(sender), shares));
+                    new Sent(
+                            sender.getExchangeId(),
+                            UnitReference.to(sender.getUnitOfWork()),
+                            StepInProgress.originOf(sender),
+                            shares));
             SentLockWarning.watchNextSend(sender, shares);
         }
         return shares;

@@ -55,7 +55,7 @@ public final class StepInProgress {
 
     private final String exchangeId;
     private final Kind kind;
-    private final @Nullable UnitOfWork unit;
+    private final UnitReference unit;
 
     /** The step that made this exchange. Null after the end, or a route that feeds itself would build an endless chain. */
     private volatile @Nullable StepInProgress origin;
@@ -80,7 +80,7 @@ public final class StepInProgress {
 
     private record AfterPart(String partId, Runnable action) {}
 
-    private StepInProgress(String exchangeId, Kind kind, @Nullable UnitOfWork unit) {
+    private StepInProgress(String exchangeId, Kind kind, UnitReference unit) {
         this.exchangeId = exchangeId;
         this.kind = kind;
         this.unit = unit;
@@ -94,7 +94,9 @@ public final class StepInProgress {
     /** Runs the step, and shows it to the copies of the exchange until it ends. */
     public static boolean run(Kind kind, Exchange exchange, AsyncCallback callback, Step step) {
         StepInProgress outer = CURRENT.get(exchange);
-        StepInProgress pass = new StepInProgress(exchange.getExchangeId(), kind, exchange.getUnitOfWork());
+        UnitOfWork work = exchange.getUnitOfWork();
+        UnitReference unit = outer != null && outer.unit.is(work) ? outer.unit : UnitReference.to(work);
+        StepInProgress pass = new StepInProgress(exchange.getExchangeId(), kind, unit);
         pass.origin = originOf(exchange);
         pass.thread = Thread.currentThread();
         if (outer != null && outer.kind == Kind.BREAKER && outer.isOf(exchange)) {
@@ -128,7 +130,7 @@ public final class StepInProgress {
         String mark = "before " + copy.getExchangeId();
         StepInProgress known = CURRENT.get(copy);
         if (known == null || !(known.exchangeId.equals(mark) || known.isOf(copy))) {
-            StepInProgress send = new StepInProgress(mark, Kind.OTHER, null);
+            StepInProgress send = new StepInProgress(mark, Kind.OTHER, UnitReference.to(null));
             send.stopped = true;
             CURRENT.set(copy, send);
         }
@@ -140,7 +142,7 @@ public final class StepInProgress {
      */
     static void afterSharedPart(Exchange part, Runnable action) {
         StepInProgress parts = originOf(part);
-        if (parts != null && parts.kind == Kind.PARTS && parts.unit == part.getUnitOfWork()) {
+        if (parts != null && parts.kind == Kind.PARTS && parts.unit.is(part.getUnitOfWork())) {
             AfterPart earlier = parts.afterPart;
             parts.afterPart = new AfterPart(part.getExchangeId(), () -> {
                 if (earlier != null) {
@@ -184,14 +186,13 @@ public final class StepInProgress {
         return origin;
     }
 
-    @Nullable
-    UnitOfWork unit() {
+    UnitReference unit() {
         return unit;
     }
 
     /** Whether code has made the copy with {@code Exchange.copy()}, which leaves it in the unit of work of the original. */
     boolean hasLentUnitTo(Exchange copy) {
-        return kind == Kind.CODE && unit != null && ParallelParts.isSameUnit(unit, copy.getUnitOfWork());
+        return kind == Kind.CODE && ParallelParts.isSameUnit(unit.get(), copy.getUnitOfWork());
     }
 
     boolean hasStopped() {
