@@ -56,7 +56,11 @@ final class JobMembers implements AutoCloseable {
     }
 
     JobMembers(int count) {
-        nodes = RedisNodes.start(count);
+        this(RedisNodes.start(count));
+    }
+
+    JobMembers(RedisNodes nodes) {
+        this.nodes = nodes;
     }
 
     ConfigurableApplicationContext start(Class<?> bean, String... properties) {

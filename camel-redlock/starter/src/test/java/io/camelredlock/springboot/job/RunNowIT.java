@@ -93,7 +93,7 @@ final class RunNowIT {
             new RedlockAdmin(camel, null, user).runAgain("sales");
         }
 
-        @WithLock("sales")
+        @WithLock(value = "sales", maxHold = "6h")
         public void runNow() {
             report.write();
         }

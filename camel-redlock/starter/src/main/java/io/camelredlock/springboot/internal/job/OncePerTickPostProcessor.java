@@ -2,6 +2,7 @@
 package io.camelredlock.springboot.internal.job;
 
 import io.camelredlock.springboot.OncePerTick;
+import io.camelredlock.springboot.WithLock;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -66,6 +68,7 @@ public final class OncePerTickPostProcessor
     private final JobHost host;
     private final List<Locked> locked = new CopyOnWriteArrayList<>();
     private final Map<List<Object>, Consumer<Object>> awaitingTasks = new ConcurrentHashMap<>();
+    private final Set<Method> warnedListeners = ConcurrentHashMap.newKeySet();
     private volatile boolean isRefreshed;
 
     /** A bean without its proxies, and its jobs. */
@@ -101,6 +104,7 @@ public final class OncePerTickPostProcessor
         for (Method method : MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter)
                 candidate -> AnnotatedElementUtils.hasAnnotation(candidate, OncePerTick.class))) {
             JobMethodSettings declared = JobMethodSettings.of(beanName, type, method, beans);
+            warnIfListener(declared);
             jobs.put(
                     method.getName(),
                     new MethodJob(
@@ -117,6 +121,17 @@ public final class OncePerTickPostProcessor
         Set<Task> before = spring.registeredTasks();
         awaitingTasks.put(creation(beanName), scheduled -> bind(jobs.values(), scheduled, before));
         return proxy;
+    }
+
+    /** With {@link WithLock}, the event's call and the ticks exclude each other through that lock. */
+    private void warnIfListener(JobMethodSettings job) {
+        if (AnnotatedElementUtils.hasAnnotation(job.method(), EventListener.class)
+                && !AnnotatedElementUtils.hasAnnotation(job.method(), WithLock.class)
+                && warnedListeners.add(job.method())) {
+            LOG.warn(
+                    "{} has both @OncePerTick and @EventListener. An event calls it without the lock, so it can run on two members at once, and during a pause. To run the job at the start too, remove @EventListener and use @Scheduled(fixedRate = ...). A call that is meant for every member belongs in a listener method of its own.",
+                    job);
+        }
     }
 
     /** Two threads may each create a bean of one name, unless it is a singleton. */
