@@ -27,6 +27,11 @@ public record HiddenRouteOptions(boolean autoStartup, Map<String, Boolean> forci
         return READ.getOrDefault(route, new HiddenRouteOptions(true, Map.of()));
     }
 
+    /** Whether the aggregator is known to lack forceCompletionOnStop. */
+    public static boolean lacksForcedCompletion(Route route, AggregateProcessor aggregator) {
+        return Boolean.FALSE.equals(of(route).forcing.get(aggregator.getId()));
+    }
+
     /** Whether the aggregator has forceCompletionOnStop. Warns if that is unknown. */
     public static boolean forcesCompletion(Route route, AggregateProcessor aggregator) {
         Boolean forces = of(route).forcing.get(aggregator.getId());

@@ -92,6 +92,13 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 .map(root -> new RouteOutline(route, root, hasLeases));
     }
 
+    /** Empty unless the step stands for a whole route that Camel has created. */
+    Optional<Route> routeOf(OutlineStep step) {
+        return step.definition instanceof RouteDefinition whole
+                ? Optional.ofNullable(byDefinition.get(whole)).map(entry -> entry.route)
+                : Optional.empty();
+    }
+
     private List<OutlineStep> routesAt(OutlineStep.Target target) {
         return byAddress.getOrDefault(StepUris.addressOf(context, target), Set.of()).stream()
                 .flatMap(entry -> Stream.ofNullable(entry.root))

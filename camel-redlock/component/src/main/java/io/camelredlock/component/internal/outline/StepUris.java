@@ -59,6 +59,10 @@ public final class StepUris {
         return operation == RedlockOperation.release || operation == RedlockOperation.handover;
     }
 
+    static boolean isTick(CamelContext context, OutlineStep.Target target) {
+        return isOurs(context, target) && operationOf(context, parsedOptionsOf(target)) == RedlockOperation.oncePerTick;
+    }
+
     /** Whether the step is a plain adopt that throws its refusal. */
     static boolean adoptsOrFails(CamelContext context, OutlineStep.Target target) {
         Map<String, Object> options = isOurs(context, target) ? parsedOptionsOf(target) : Map.of();

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import org.apache.camel.builder.RouteBuilder;
+
+/** Imports each file in batches of 100 lines, and moves it only after the last one. */
+public class BatchesRoute extends RouteBuilder {
+
+    @Override
+    public void configure() {
+        from("master:inbox:file:{{inbox}}?move=done")
+                .routePolicy(new RedlockLeadershipPolicy())
+                .split(body().tokenize("\n", 100, false))
+                .streaming()
+                .stopOnException()
+                .to("bean:importer");
+    }
+}
