@@ -5,9 +5,11 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.fixture.FeedEndpoint;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.internal.camel.CamelVersionCheck;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
@@ -31,7 +33,7 @@ final class HungStopIT extends WatchedMembers {
     @RegisterExtension
     static final JmsBroker BROKER = new JmsBroker();
 
-    private final String queue = "jms:" + UUID.randomUUID();
+    private String queue = "jms:" + UUID.randomUUID();
 
     @ParameterizedTest
     @CsvSource({"MASTER, stuck", "POLICY, abandon", "BALANCED, abandon and enable"})
@@ -131,7 +133,14 @@ final class HungStopIT extends WatchedMembers {
     }
 
     private void hangInConsumer(long resignWhenStuck) throws Exception {
-        a.context.addComponent("jms", BROKER.component());
+        if (CamelVersionCheck.isBefore(a.context.getVersion(), "4.22")) {
+            a.context.addComponent("jms", BROKER.component());
+        } else { // there the stop of a JMS consumer does not wait for its exchange
+            queue = FeedEndpoint.addTo(a, "orders", journal)
+                    .suspendable()
+                    .stopWaitsForExchange(true)
+                    .getEndpointUri();
+        }
         a.route(TestRoutes.of(
                         r -> from(r, "work", queue, stuckAfter(resignWhenStuck)).process(exchange -> hang("a"))))
                 .start();

@@ -41,6 +41,9 @@ record LeadershipStopSteps(CamelContext context, LocalMember member, Collection<
         member.balancer().ifPresent(Balancer::wake);
         calls.addAll(LossAfterWork.tellAll(observed, member));
         member.listenerCalls().awaitPolicies();
+        elections.stream()
+                .flatMap(election -> election.listeners().busyPolicies())
+                .forEach(calls::add);
         return calls;
     }
 

@@ -154,6 +154,18 @@ public final class ViewListeners {
                         listener.delivery::thread));
     }
 
+    /** Returns the ClusteredRoutePolicies that start or stop routes on their own threads. Camel's stop would miss a starting route. */
+    Stream<CallAwaitedAtStop> busyPolicies() {
+        return all.stream()
+                .map(added -> added.listener)
+                .filter(RouteNamespaces::isPolicyBusy)
+                .map(listener -> new CallAwaitedAtStop(
+                        view.getCamelContext(),
+                        "the ClusteredRoutePolicy of namespace '" + SafeText.line(view.getNamespace()) + "'",
+                        () -> !RouteNamespaces.isPolicyBusy(listener),
+                        Optional::empty));
+    }
+
     /** Whether camel-master or a ClusteredRoutePolicy has not yet returned from the news of a loss. */
     boolean areStoppingRoutes() {
         return all.stream().anyMatch(listener -> !listener.isOfApplication && !listener.hasAnsweredLosses());
