@@ -79,6 +79,11 @@
       <artifactId>spring-web</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- @WithLock looks at the database connections and the entities of an application that has them. -->
     <dependency>
       <groupId>org.springframework</groupId>

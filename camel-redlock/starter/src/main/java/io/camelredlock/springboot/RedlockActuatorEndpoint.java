@@ -6,6 +6,7 @@ import io.camelredlock.core.RedlockException;
 import java.security.Principal;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -42,7 +43,7 @@ final class RedlockActuatorEndpoint {
     @ReadOperation
     public WebEndpointResponse<Map<String, Object>> see(
             @Selector String operation, @Nullable String name, @Nullable Integer limit, @Nullable String service) {
-        if (OperationPath.differsFrom(operation)) {
+        if (MvcRequest.contradictsPath(operation)) {
             return replacedOperation();
         }
         RedlockAdmin admin = new RedlockAdmin(context, service, "HTTP");
@@ -65,7 +66,7 @@ final class RedlockActuatorEndpoint {
             @Nullable String action,
             @Nullable String service,
             @Nullable Principal user) {
-        if (OperationPath.differsFrom(operation)) {
+        if (MvcRequest.contradictsPath(operation)) {
             return replacedOperation();
         }
         if (!allowActions) {
@@ -93,7 +94,7 @@ final class RedlockActuatorEndpoint {
     }
 
     private static RedlockAdmin onThisMember(RedlockAdmin admin, @Nullable String member) {
-        if (StringUtils.hasText(member) && !admin.memberId().equals(member)) {
+        if (namedMembers(member).anyMatch(named -> !named.equals(admin.memberId()))) {
             throw new IllegalArgumentException("This action affects only the member that receives it, which is "
                     + admin.memberId() + ", but the request names another. Use relay to reach that member.");
         }
@@ -101,11 +102,16 @@ final class RedlockActuatorEndpoint {
     }
 
     private static RedlockAdmin onAllMembers(RedlockAdmin admin, @Nullable String member) {
-        if (StringUtils.hasText(member)) {
+        if (namedMembers(member).findAny().isPresent()) {
             throw new IllegalArgumentException("pause and resume affect all members, so they take no parameter member."
                     + " Use disable and enable for a single member.");
         }
         return admin;
+    }
+
+    private static Stream<String> namedMembers(@Nullable String member) {
+        return Stream.concat(Stream.ofNullable(member), MvcRequest.query("member"))
+                .filter(StringUtils::hasText);
     }
 
     private static String required(String parameter, @Nullable String value) {

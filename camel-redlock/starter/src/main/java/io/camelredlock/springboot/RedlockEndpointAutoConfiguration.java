@@ -32,7 +32,7 @@ final class RedlockEndpointAutoConfiguration {
             ApplicationContext spring, RedlockEndpointProperties properties) {
         return () -> {
             if (properties.allowActions()) {
-                OperationPath.warnIfUnchecked(spring);
+                MvcRequest.warnIfUnchecked(spring);
             }
         };
     }

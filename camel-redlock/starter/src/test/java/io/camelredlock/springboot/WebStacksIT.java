@@ -29,7 +29,8 @@ final class WebStacksIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"MVC on a management port, webflux|jersey, true", "MVC beside Jersey, webflux, false"})
-    void springMvcRefusesAReplacedOperation(String stack, String absent, boolean hasManagementPort) throws Exception {
+    void springMvcRefusesARequestThatContradictsItsPath(String stack, String absent, boolean hasManagementPort)
+            throws Exception {
         try (WebMember member = start(absent, hasManagementPort)) {
             ActuatorClient operator = member.endpoint();
 
@@ -37,6 +38,7 @@ final class WebStacksIT {
                             operator.post("/pauseStatus", Map.of("operation", "disable", "name", "orders")),
                             operator.post("/pauseStatus?operation=disable", ORDERS),
                             operator.post("/enable?operation=disable&operation=enable", ORDERS),
+                            operator.post("/disable?member=another", ORDERS),
                             operator.get("/pauseStatus?operation=locks")))
                     .extracting(Reply::status)
                     .containsOnly(400);
