@@ -198,7 +198,8 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
 
     private synchronized TickStep tickStep() {
         if (tickStep == null) {
-            tickStep = new TickStep(this, resource, period, catchUp, locks, ticks);
+            tickStep = new TickStep(this, period, catchUp, locks, ticks);
+            tickStep.setName(resource);
         }
         return tickStep;
     }

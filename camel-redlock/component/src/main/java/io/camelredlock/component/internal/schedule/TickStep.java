@@ -60,24 +60,22 @@ public final class TickStep implements EndpointStep {
     private final ComponentLocks locks;
     private final TickJobs jobs;
     private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
-    private final String name;
+    private volatile String name = "";
     private @Nullable Unscheduled unscheduled;
 
     private record Unscheduled(CamelEngine engine, ScheduledJob job) {}
 
-    public TickStep(
-            LockSettings settings,
-            String name,
-            @Nullable Long period,
-            long catchUp,
-            ComponentLocks locks,
-            TickJobs jobs) {
+    public TickStep(LockSettings settings, @Nullable Long period, long catchUp, ComponentLocks locks, TickJobs jobs) {
         this.settings = settings;
-        this.name = name;
         this.period = period;
         this.catchUp = catchUp;
         this.locks = locks;
         this.jobs = jobs;
+    }
+
+    /** Names a step with {@code lockName}, whose start gets no resource. */
+    public void setName(String name) {
+        this.name = name;
     }
 
     /** The name in the URI, even if a header or {@code lockName} gives each tick another. */
@@ -89,6 +87,7 @@ public final class TickStep implements EndpointStep {
     public void start(CamelContext context, @Nullable String resource) {
         QuartzThreadRelease.addTo(context);
         if (resource != null) {
+            name = resource;
             locks.engine().jobs().prepare(resource);
             jobs.add(this, context);
         }
