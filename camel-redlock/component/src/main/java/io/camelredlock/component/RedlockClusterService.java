@@ -34,6 +34,23 @@ import org.jspecify.annotations.Nullable;
  * drained. The service also starts while Redis is down, and it can be restarted. {@link #getConfiguration()} holds all
  * options of the engine; the accessors here are shortcuts to it. Durations are in milliseconds. Thread-safe once
  * configured.
+ *
+ * <p>With this service in its context, only one member runs the route. On Spring Boot, the starter adds the service.
+ *
+ * <!-- from: camel-redlock/component/src/test/java/io/camelredlock/component/leader/ExamplesIT.java -->
+ * <pre>
+ * RedlockClusterService cluster = new RedlockClusterService();
+ * cluster.setNodes(nodes); // such as "redis:6379"
+ * context.addService(cluster);
+ * context.addRoutes(new RouteBuilder() {
+ *     &#64;Override
+ *     public void configure() {
+ *         from("master:orders:timer:poll?period=100")
+ *                 .routePolicy(new RedlockLeadershipPolicy())
+ *                 .process(work);
+ *     }
+ * });
+ * </pre>
  */
 @Metadata(
         label = "bean",

@@ -26,6 +26,14 @@ import org.jspecify.annotations.Nullable;
  * stops it with any one of its routes.
  *
  * <p>Durations are in milliseconds. Thread-safe once configured.
+ *
+ * <p>This route skips an order that any member has finished:
+ *
+ * <!-- from: camel-redlock/component/src/test/java/io/camelredlock/manual/MessagesOnceRoute.java -->
+ * <pre>{@code
+ * RedlockIdempotentRepository once = new RedlockIdempotentRepository("orders");
+ * from("{{orders}}").idempotentConsumer(header("orderId"), once).to("bean:work");
+ * }</pre>
  */
 @Metadata(
         label = "bean",

@@ -32,6 +32,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The policy finds the namespace of {@code master:} routes and of routes with a ClusteredRoutePolicy; other routes
  * need {@code namespace}. It never joins an election. One policy may guard several routes.
+ *
+ * <p>The importer of this route finds the token in its exchange:
+ *
+ * <!-- from: camel-redlock/component/src/test/java/io/camelredlock/manual/InboxRoute.java -->
+ * <pre>{@code
+ * from("master:inbox:file:{{inbox}}?move=done")
+ *         .routePolicy(new RedlockLeadershipPolicy())
+ *         .to("bean:importer");
+ * }</pre>
  */
 @Metadata(
         label = "bean",

@@ -20,6 +20,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Durations are in milliseconds. The lock is reentrant, and one policy may serve several blocks. Thread-safe once
  * configured.
+ *
+ * <p>This route waits up to 5 s for the lock of its article:
+ *
+ * <!-- from: camel-redlock/component/src/test/java/io/camelredlock/component/lock/LockExamples.java -->
+ * <pre>{@code
+ * RedlockPolicy perArticle = new RedlockPolicy();
+ * perArticle.setResource("article-${header.article}");
+ * perArticle.setTimeout(5_000L);
+ *
+ * from("direct:stock").policy(perArticle).to("bean:work").end().log("not locked any more");
+ * }</pre>
  */
 @Metadata(
         label = "bean",

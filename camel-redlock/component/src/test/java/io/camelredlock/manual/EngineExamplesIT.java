@@ -4,6 +4,7 @@ package io.camelredlock.manual;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.FencedResource;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,6 +51,34 @@ final class EngineExamplesIT {
         }
 
         assertThat(written.get("sales")).isPositive().isEqualTo(written.get("stock"));
+    }
+
+    @Test
+    void holdsALease() throws Exception {
+        try (Redlock redlock = connect()) {
+            writeStock(redlock);
+
+            assertThat(written).containsKey("stock");
+            assertThat(redlock.acquire(redlock.request("stock"))).isPresent();
+        }
+    }
+
+    @Test
+    void writesOnlyAsTheLeader() {
+        try (Redlock redlock = connect()) {
+            LeaderElection election = redlock.election("prices", new ElectionListener() {});
+            election.start();
+
+            // Run this regularly on every member. Only the leader has a token.
+            Runnable update = () -> election.fencingToken().ifPresent(token -> write("prices", token));
+
+            await().atMost(PATIENCE).until(election::isLeader);
+            update.run();
+            assertThat(written.remove("prices")).isPositive();
+            election.stop(CompletableFuture.completedStage(null));
+            update.run();
+            assertThat(written).isEmpty();
+        }
     }
 
     @Test
@@ -83,6 +113,15 @@ final class EngineExamplesIT {
                     .isInstanceOf(StaleFencingTokenException.class);
         }
         assertThat(printed).containsExactly("invoice");
+    }
+
+    private void writeStock(Redlock redlock) throws Exception {
+        Optional<Lease> won = redlock.acquire(redlock.request("stock").autoExtend(true));
+        if (won.isPresent()) {
+            try (Lease lease = won.get()) {
+                write("stock", lease.fencingToken());
+            }
+        }
     }
 
     private void write(String page, long fencingToken) {

@@ -29,6 +29,17 @@ import org.jspecify.annotations.Nullable;
  * <p>It keeps competing through outages and exceptions until it is stopped, and can be restarted. Leadership ends
  * {@code stepDownMargin} before the lease does, by the clock at each call. The state changes before the listener hears
  * of it. No method blocks or throws because of Redis. Thread-safe.
+ *
+ * <p>This sample asks before each write. An {@link ElectionListener} can also hear of each gain and loss:
+ *
+ * <!-- from: camel-redlock/component/src/test/java/io/camelredlock/manual/EngineExamplesIT.java -->
+ * <pre>{@code
+ * LeaderElection election = redlock.election("prices", new ElectionListener() {});
+ * election.start();
+ *
+ * // Run this regularly on every member. Only the leader has a token.
+ * Runnable update = () -> election.fencingToken().ifPresent(token -> write("prices", token));
+ * }</pre>
  */
 public final class LeaderElection {
 

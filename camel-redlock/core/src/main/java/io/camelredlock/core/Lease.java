@@ -18,6 +18,18 @@ import java.util.concurrent.Executor;
  *
  * <p>No lease protects against a pause <em>between</em> the check and the effect. Pass the {@link #fencingToken()} to
  * every system that can check it.
+ *
+ * <p>This sample writes only if it gets the lock. The engine extends the lease until the block releases it:
+ *
+ * <!-- from: camel-redlock/component/src/test/java/io/camelredlock/manual/EngineExamplesIT.java -->
+ * <pre>{@code
+ * Optional<Lease> won = redlock.acquire(redlock.request("stock").autoExtend(true));
+ * if (won.isPresent()) {
+ *     try (Lease lease = won.get()) {
+ *         write("stock", lease.fencingToken());
+ *     }
+ * }
+ * }</pre>
  */
 public interface Lease extends AutoCloseable {
 

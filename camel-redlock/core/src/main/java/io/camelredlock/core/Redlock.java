@@ -39,6 +39,23 @@ import java.util.function.UnaryOperator;
  * <p>An acquisition returns a lease, or empty if somebody else holds the lock, or throws {@link
  * QuorumUnreachableException} if that is unknown. The engine connects in the background, so nodes may be down at any
  * time. It is thread-safe; a process needs one engine per set of nodes.
+ *
+ * <p>{@code JedisRedlock} of the jar redlock-jedis connects an engine. Here {@code nodes} is a text such as "redis:6379":
+ *
+ * <!-- from: camel-redlock/component/src/test/java/io/camelredlock/manual/EngineExamplesIT.java -->
+ * <pre>{@code
+ * JedisOptions redis = JedisOptions.builder().nodes(nodes).build();
+ *
+ * try (Redlock redlock = JedisRedlock.connect(redis, RedlockOptions.defaults())) {
+ *     redlock.use(redlock.request("nightly-report"), (lease, signal) -> {
+ *         for (String page : pages) {
+ *             signal.throwIfAborted();
+ *             write(page, lease.fencingToken());
+ *         }
+ *         return pages.size();
+ *     });
+ * }
+ * }</pre>
  */
 public final class Redlock implements AutoCloseable {
 

@@ -12,6 +12,17 @@ import java.lang.annotation.Target;
  * return void, and be neither private, final nor {@code @Async}. A call from your own code runs the method as it is.
  *
  * <p>The method stays on its scheduler, and may have several cron schedules. {@link CurrentTick} tells it about its run.
+ *
+ * <p>One member writes this report each night. The application also needs {@code @EnableScheduling}.
+ *
+ * <!-- from: .ci/applications/first-steps/src/main/java/application/Report.java -->
+ * <pre>
+ * &#64;Scheduled(cron = "${sales.cron:0 0 4 * * *}", zone = "Europe/Berlin")
+ * &#64;OncePerTick("sales")
+ * public void write() {
+ *     System.out.println("Writing the sales report of " + CurrentTick.get().time());
+ * }
+ * </pre>
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -20,6 +20,16 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>A thread re-enters the locks that it holds, which keep their first {@code ttl} and {@code maxHold}. Every text may contain
  * <code>${...}</code> from the settings. Durations look like {@code 500ms}, {@code 2s} or {@code PT2S}.
+ *
+ * <p>One call at a time changes an order, and another waits for up to 2 s:
+ *
+ * <!-- from: .ci/applications/first-steps/src/main/java/application/Orders.java -->
+ * <pre>
+ * &#64;WithLock(value = "order-#{#id}", timeout = "2s")
+ * public String change(String id) {
+ *     return "Changed order " + id + " with token " + CurrentLock.get().fencingToken();
+ * }
+ * </pre>
  */
 @Documented
 @Reflective
