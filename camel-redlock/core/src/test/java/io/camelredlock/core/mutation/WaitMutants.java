@@ -162,6 +162,12 @@ final class WaitMutants {
                     "if (size > 0) {",
                     "SingleAttemptTest#noTickIsLost(8, down, 0)"),
             new Mutation(
+                    "S-A9 a candidate that would have to wait wins the expired keys",
+                    "RetryPlan",
+                    "pause + delayAtExpiry.applyAsLong(free)",
+                    "pause",
+                    "CandidateDelayTest#aFarFollowerTakesOverFromALeaderThatReturns(1)"),
+            new Mutation(
                     "S-A7 an attempt waits although a contender has a clean node",
                     "ShorterTakeoverSearch",
                     "possible[node] = trust.judge(node, vote);",

@@ -57,11 +57,12 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
             NodeGroup nodes,
             ReleaseNotifications notifications,
             LeaseRequest request,
+            boolean isCandidate,
             Function<AcquireContext, CompletableFuture<AttemptResult>> attempt) {
         this.timers = nodes.timers();
         this.memberId = nodes.options().memberId();
         this.notifications = notifications;
-        this.plan = new RetryPlan(nodes, request.resources().get(0).space() == Resource.Space.LOCK);
+        this.plan = new RetryPlan(nodes, request.resources().get(0).space() == Resource.Space.LOCK, isCandidate);
         this.request = request;
         this.attempt = attempt;
         this.caller = new AcquireContext(

@@ -62,7 +62,7 @@ public final class AcquisitionStarter {
 
     public AcquireLoop acquire(LeaseRequest request) {
         nodes.check(request);
-        AcquireLoop loop = register(request, this::attempt);
+        AcquireLoop loop = register(request, false, this::attempt);
         loop.startIn(queue);
         if (nodes.isMeasured() && request.resources().get(0).space() == Resource.Space.LOCK) {
             loop.measure(nodes.metrics());
@@ -72,7 +72,7 @@ public final class AcquisitionStarter {
 
     /** Starts to acquire, and shows the outcome of every attempt to the observer. */
     public AcquireLoop compete(LeaseRequest request, Consumer<AttemptResult> observer) {
-        AcquireLoop loop = register(request, caller -> shown(attempt(caller), observer));
+        AcquireLoop loop = register(request, true, caller -> shown(attempt(caller), observer));
         loop.startIn(queue);
         return loop;
     }
@@ -80,7 +80,7 @@ public final class AcquisitionStarter {
     /** Like {@link #compete}, but only inspects. It takes nothing, so it does not queue. */
     public AcquireLoop observe(LeaseRequest request, Consumer<AttemptResult> observer) {
         AcquireLoop loop =
-                register(request, caller -> shown(InspectRound.ask(nodes, caller.serial(), request), observer));
+                register(request, false, caller -> shown(InspectRound.ask(nodes, caller.serial(), request), observer));
         loop.start();
         return loop;
     }
@@ -94,8 +94,10 @@ public final class AcquisitionStarter {
     }
 
     private AcquireLoop register(
-            LeaseRequest request, Function<AcquireContext, CompletableFuture<AttemptResult>> attempt) {
-        AcquireLoop loop = new AcquireLoop(nodes, notifications, request, attempt);
+            LeaseRequest request,
+            boolean isCandidate,
+            Function<AcquireContext, CompletableFuture<AttemptResult>> attempt) {
+        AcquireLoop loop = new AcquireLoop(nodes, notifications, request, isCandidate, attempt);
         loops.add(loop);
         FailureGuard.whenDone(loop.result(), (lease, failure) -> loops.remove(loop));
         if (closed) {

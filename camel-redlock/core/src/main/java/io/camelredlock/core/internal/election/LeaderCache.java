@@ -4,6 +4,7 @@ package io.camelredlock.core.internal.election;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.acquire.AttemptResult;
+import io.camelredlock.core.internal.acquire.CandidateDelay;
 import io.camelredlock.core.internal.round.MasterConfirmations;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Votes;
@@ -20,6 +21,7 @@ public final class LeaderCache {
 
     private record Sighting(String member, Votes votes, long sinceNanos, long untilNanos) {}
 
+    private final NodeGroup nodes;
     private final Timers timers;
     private final RedlockOptions options;
     private final MasterConfirmations confirmations;
@@ -27,6 +29,7 @@ public final class LeaderCache {
     private volatile @Nullable Sighting sighting;
 
     public LeaderCache(NodeGroup nodes, LeaseRequest request) {
+        this.nodes = nodes;
         this.timers = nodes.timers();
         this.options = nodes.options();
         this.confirmations = nodes.trust().confirmations();
@@ -78,7 +81,7 @@ public final class LeaderCache {
 
     /**
      * Returns how long the leader is remembered. That includes the time for one more attempt, which will see whether
-     * the leader has extended.
+     * the leader has extended, and the most by which that attempt may be delayed.
      */
     private long nanosLeft(Votes votes, String member) {
         long millis = votes.list().stream()
@@ -86,6 +89,8 @@ public final class LeaderCache {
                 .mapToLong(vote -> vote.answer().remainingMillis())
                 .max()
                 .orElse(0);
-        return millis * 1_000_000 + options.nodeTimeout().toNanos();
+        return millis * 1_000_000
+                + CandidateDelay.nanos(nodes, 0)
+                + options.nodeTimeout().toNanos();
     }
 }
