@@ -1,7 +1,8 @@
 #!/bin/sh
 # Takes the master's role from a Redis. The arguments are its URL, the URL of a Sentinel, and the name of the group.
+# Two more are optional: the milliseconds for which writes pause, and the seconds in which the replica catches up.
 set -eu
-server=$1 sentinel=$2 group=$3
+server=$1 sentinel=$2 group=$3 pause=${4:-5000} catch_up=${5:-1}
 role() { redis-cli -u "$server" ROLE | head -n 1; }
 ask() {
   url=$1
@@ -12,8 +13,8 @@ ask() {
 }
 
 [ "$(role)" != slave ] || exit 0
-ask "$server" CLIENT PAUSE 5000 WRITE
-sleep 1
+ask "$server" CLIENT PAUSE "$pause" WRITE
+sleep "$catch_up"
 if ! ask "$sentinel" SENTINEL FAILOVER "$group"; then
   ask "$server" CLIENT UNPAUSE
   exit 1

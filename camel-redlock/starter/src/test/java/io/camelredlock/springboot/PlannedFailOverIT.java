@@ -13,10 +13,9 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.manual.production.FailOverScript;
+import io.camelredlock.manual.production.Sentinels;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -44,9 +43,18 @@ final class PlannedFailOverIT {
 
     @Test
     void locksAndTheLeaderGoOnAndOnlyANewLeaderWaits() throws Exception {
-        try (RedisNodes nodes = sentinels();
-                Member first = new Member(nodes, "a");
-                Member second = new Member(nodes, "b")) {
+        failOverUnderLoad(5, "20s");
+    }
+
+    @Test
+    void quickSentinelsGetAShorterPause() throws Exception {
+        failOverUnderLoad(3, "9s", "3000", "0.3");
+    }
+
+    private static void failOverUnderLoad(int downAfterSeconds, String ttl, String... times) throws Exception {
+        try (RedisNodes nodes = Sentinels.downAfter(downAfterSeconds);
+                Member first = new Member(nodes, "a", ttl);
+                Member second = new Member(nodes, "b", ttl)) {
             List<Member> members = List.of(first, second);
             RedisNode old = nodes.replication().master(0);
             LeaderElection election = first.engine.election("reports", new ElectionListener() {});
@@ -55,7 +63,7 @@ final class PlannedFailOverIT {
             members.forEach(Member::awaitMoreLocks);
             await().atMost(PATIENCE).until(() -> members.stream().allMatch(Member::wouldSurvive));
 
-            FailOverScript script = startScript(nodes, old);
+            FailOverScript script = FailOverScript.start(nodes, old, times);
 
             await().atMost(PATIENCE).until(first::causeOfWait, Optional.of(TakeoverCause.UNCONFIRMED_MASTER)::equals);
             script.awaitExit(0);
@@ -65,18 +73,21 @@ final class PlannedFailOverIT {
             members.forEach(member -> assertThat(member.lostLocks()).isEmpty());
             members.forEach(Member::awaitMoreLocks);
             assertThat(election.fencingToken()).isEqualTo(term);
+            assertThat(nodes.replication().epoch(0))
+                    .as("the number of fail-overs")
+                    .isOne();
             assertThat(second.engine.tryAcquire("a-0")).isEmpty();
         }
     }
 
     @Test
     void theScriptLeavesAReplicaAloneAndFailsIfNoneCanBePromoted() throws Exception {
-        try (RedisNodes nodes = sentinels()) {
+        try (RedisNodes nodes = Sentinels.downAfter(5)) {
             RedisNode master = nodes.replication().master(0);
             RedisNode replica = nodes.replication().replica(0);
             RedisNode sentinel = nodes.replication().witnesses().get(0);
 
-            startScript(nodes, replica).awaitExit(0);
+            FailOverScript.start(nodes, replica).awaitExit(0);
             assertThat(replica.calls("client|pause")).isZero();
 
             replica.kill();
@@ -86,9 +97,23 @@ final class PlannedFailOverIT {
                             .getOrDefault("flags", "")
                             .contains("s_down"));
 
-            assertThat(startScript(nodes, master).awaitExit(1)).contains("SENTINEL FAILOVER", "NOGOODSLAVE");
+            assertThat(FailOverScript.start(nodes, master).awaitExit(1)).contains("SENTINEL FAILOVER", "NOGOODSLAVE");
             assertThat(master.calls("client|unpause")).isOne();
             assertThat(nodes.replication().master(0)).isEqualTo(master);
+        }
+    }
+
+    @Test
+    void theScriptPausesAndSleepsAsItsArgumentsSay() throws Exception {
+        try (RedisNodes nodes = Sentinels.downAfter(5)) {
+            RedisNode master = nodes.replication().master(0);
+
+            assertThat(FailOverScript.start(nodes, master, "long").awaitExit(1)).contains("CLIENT PAUSE long WRITE");
+            assertThat(FailOverScript.start(nodes, master, "100", "briefly").awaitExit(1))
+                    .contains("sleep");
+            assertThat(nodes.replication().epoch(0))
+                    .as("the number of fail-overs")
+                    .isZero();
         }
     }
 
@@ -110,20 +135,6 @@ final class PlannedFailOverIT {
         }
     }
 
-    /** The Sentinels have the manual's {@code down-after-milliseconds}, and Redis's default {@code failover-timeout}. */
-    private static RedisNodes sentinels() {
-        return RedisNodes.builder()
-                .sentinel()
-                .failureTimeout(Duration.ofSeconds(5))
-                .sentinelConfig("sentinel failover-timeout mymaster 180000")
-                .start();
-    }
-
-    private static FailOverScript startScript(RedisNodes nodes, RedisNode server) throws IOException {
-        return FailOverScript.start(
-                server.address(), nodes.replication().witnesses().get(0).address());
-    }
-
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {}
@@ -137,11 +148,12 @@ final class PlannedFailOverIT {
         private final Redlock engine;
         private final Future<?> load;
 
-        Member(RedisNodes nodes, String name) {
+        Member(RedisNodes nodes, String name, String ttl) {
             application = new SpringApplicationBuilder(Application.class)
                     .web(WebApplicationType.NONE)
                     .run(
                             "--spring.config.additional-location=classpath:failover/sentinel.properties",
+                            "--camel.cluster.redlock.ttl=" + ttl,
                             "--camel.cluster.redlock.nodes=" + nodes.addresses());
             engine = application
                     .getBean(CamelContext.class)

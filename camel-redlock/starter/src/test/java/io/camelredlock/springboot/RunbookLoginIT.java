@@ -5,6 +5,7 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.manual.production.GuideCommands;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.File;
 import java.io.IOException;
@@ -73,6 +74,9 @@ final class RunbookLoginIT {
             }
             assertStatus(basket, 401);
             assertRefused(actuator + "/redlock", 401);
+            GuideCommands guide =
+                    new GuideCommands("127.0.0.1:" + member.endpoint().port(), home);
+            assertThat(guide.checkPasses()).isFalse();
 
             logIn("bob");
             assertStatus(basket, 200);
@@ -80,6 +84,7 @@ final class RunbookLoginIT {
             assertRefused(actuator + "/redlock", 403);
 
             logIn("ann");
+            await().atMost(PATIENCE).until(guide::checkPasses);
             assertStatus(actuator + "/redlock/disable -d name=orders", 415);
             assertThat(followRunbook(member)).contains("\"state\":\"paused\"", "HTTP, user ann");
         }
