@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
@@ -41,7 +40,8 @@ final class SelfFeedingRouteIT extends OneLockContext {
     private static final String NEXT = "direct:next";
 
     /** These move into a queue and stay open until the last round, so each round takes longer than the one before. */
-    private static final Set<Guard> MOVING = Set.of(Guard.LOCK, Guard.PERMIT, Guard.TICK, Guard.REPOSITORY, Guard.CALL);
+    private static final List<Guard> MOVING =
+            List.of(Guard.LOCK, Guard.PERMIT, Guard.TICK, Guard.REPOSITORY, Guard.CALL);
 
     enum Guard {
         LOCK,

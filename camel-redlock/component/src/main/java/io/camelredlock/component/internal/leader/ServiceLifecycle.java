@@ -10,6 +10,7 @@ import io.camelredlock.component.internal.drain.RunningCompletions;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.fitness.ConsumerEvents;
 import io.camelredlock.component.internal.outline.ClusteredRouteWarnings;
+import io.camelredlock.component.internal.outline.RouteOutlines;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -81,6 +82,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
                 .collect(Collectors.toSet()));
         member.routes().addTo(service.getCamelContext());
         partitions.addTo(service.getCamelContext());
+        RouteOutlines.of(service.getCamelContext()); // first, because the warnings ask for the outline of a new route
         service.getCamelContext().addLifecycleStrategy(this);
         member.monitor().registerHealthCheck(member.label(), views::report, service::getHealthCheckMode);
     }

@@ -49,10 +49,10 @@ public final class ClusteredRouteWarnings {
                 warnings.forEach(warning -> LOG.warn("Route '{}' {}", route.getRouteId(), warning));
             }
         });
-        boolean mayHaveOlderCaller = due.stream().anyMatch(ClusteredSubRouteWarning::isCandidate);
-        checkEach(
-                mayHaveOlderCaller ? due.get(0).getCamelContext().getRoutes() : due,
-                ClusteredSubRouteWarning::checkCallsOf);
+        checkEach(due, ClusteredSubRouteWarning::checkCallsOf);
+        if (due.stream().anyMatch(ClusteredSubRouteWarning::isCandidate)) { // Its caller may have come earlier.
+            checkEach(due.get(0).getCamelContext().getRoutes(), ClusteredSubRouteWarning::checkCallsOf);
+        }
     }
 
     private static void checkEach(List<Route> routes, Consumer<Route> check) {
