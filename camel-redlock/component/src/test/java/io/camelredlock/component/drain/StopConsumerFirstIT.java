@@ -13,6 +13,7 @@ import io.camelredlock.component.fixture.TestRoutes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.camel.Processor;
 import org.apache.camel.ShutdownRoute;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.support.service.ServiceHelper;
@@ -132,6 +133,27 @@ final class StopConsumerFirstIT extends LeavingLeader {
 
         awaitEndOfLease();
         assertThat(journal.entries()).contains("item succeeds", "saves");
+    }
+
+    /** paho: works off its backlog within its start, and acknowledges each message that stopped steps reject. */
+    @Tag("slow")
+    @Test
+    void aConsumerWhoseStartOutlastsTheDrainKeepsItsSteps() throws Exception {
+        a.context.getShutdownStrategy().setTimeout(1);
+        feed.afterLogin(this::hang);
+        start(r -> r.from(SOURCE).routePolicy(TestRoutes.stopConsumerFirst()).process(journal.step("saves")));
+        awaitEntry("connects");
+        Processor steps = a.context.getRoutes().get(0).getProcessor();
+
+        end("disable");
+
+        await().during(Duration.ofSeconds(3))
+                .atMost(PATIENCE)
+                .failFast(() -> ServiceHelper.isStopped(steps))
+                .until(() -> true);
+        workMayEnd.countDown();
+        awaitEntry("disconnects");
+        awaitEndOfLease();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.camel.RouteNamespaces;
 import org.apache.camel.Consumer;
 import org.apache.camel.Route;
 import org.apache.camel.ShutdownRoute;
+import org.apache.camel.StatefulService;
 import org.apache.camel.support.service.ServiceHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,9 +51,14 @@ public final class EarlyConsumerStop {
         return route.getProperties().containsKey(ENABLED);
     }
 
-    /** Begins to stop the consumer if it runs. Returns false, and leaves it running, if its steps would stop with it. */
+    /**
+     * Begins to stop the consumer if it runs. Returns false, and leaves it running, if its steps would stop with it. One that is
+     * still starting needs its steps, because it may work off a backlog there, so call this again until it has stopped.
+     */
     synchronized boolean begin(Consumer consumer) {
-        if (isUnderWay || !ServiceHelper.isStarted(consumer)) {
+        if (isUnderWay
+                || !ServiceHelper.isStarted(consumer)
+                || (consumer instanceof StatefulService known && known.isStarting())) {
             return true;
         }
         if (!ConsumerSteps.detach(route, consumer)) {

@@ -167,7 +167,7 @@ final class RouteInputGate {
             closing = close(consumer);
             finishing = consumer;
         } else if (wanted && isFinishing() && closing == Closing.STOPPED && consumer instanceof Consumer stopped) {
-            earlyStop.begin(stopped); // its restart after an earlier drain may have been under way
+            closing = earlyStop.begin(stopped) ? Closing.STOPPED : Closing.IMPOSSIBLE; // it may have been starting
         } else if (!wanted && isFinishing()) {
             resume(consumer);
         }
