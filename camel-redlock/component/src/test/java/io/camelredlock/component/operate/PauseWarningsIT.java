@@ -114,7 +114,8 @@ final class PauseWarningsIT extends OperatedMembers {
         awaitEntry("run");
         assertThatIllegalArgumentException().isThrownBy(() -> admin(a).pause("report-north", "maintenance", null));
 
-        assertThat(admin(a).pause("report", "maintenance", null)).endsWith("until its state is paused.");
+        assertThat(admin(a).pause("report", "maintenance", null))
+                .endsWith(option.isEmpty() ? "until its state is paused." : "can go on in the state paused.");
         awaitPaused(a, "report");
         soon().until(() -> a.context.getInflightRepository().size() == 0); // The status does not see their runs.
         journal.clear();

@@ -26,14 +26,24 @@ record JobRoutes(CamelContext context, Redlock engine) {
         return context.getRoutes().stream().filter(route -> namesIn(route).anyMatch(job::equals));
     }
 
+    /** Whether a step of the job gives each tick a name of its own with {@code lockName}. No outline shows a header that does so. */
+    boolean computesNames(String job) {
+        return context.getRoutes().stream()
+                .flatMap(this::stepsIn)
+                .anyMatch(step -> job.equals(step.getResource()) && step.getLockName() != null);
+    }
+
     private Stream<String> namesIn(Route route) {
+        return stepsIn(route).map(RedlockEndpoint::getResource);
+    }
+
+    private Stream<RedlockEndpoint> stepsIn(Route route) {
         return RouteOutlines.of(context).find(route).stream()
                 .flatMap(outline -> outline.root().reach().stream())
                 .flatMap(OutlineStep::endpoints)
                 .filter(RedlockEndpoint.class::isInstance)
                 .map(RedlockEndpoint.class::cast)
-                .filter(this::isTickOfEngine)
-                .map(RedlockEndpoint::getResource);
+                .filter(this::isTickOfEngine);
     }
 
     private boolean isTickOfEngine(RedlockEndpoint step) {

@@ -140,7 +140,15 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
 
     /** Says why work may go on in the state {@code paused}, as far as this member can tell. */
     private Optional<String> warningOf(String name) {
-        return absenceOf(name).or(() -> unseenWorkOf(name));
+        return absenceOf(name)
+                .or(() -> Stream.concat(unseenWorkOf(name).stream(), unseenTicksOf(name).stream())
+                        .reduce((work, ticks) -> work + " " + ticks));
+    }
+
+    private Optional<String> unseenTicksOf(String name) {
+        return jobRoutes().computesNames(name)
+                ? Optional.of("This job has lockName, so a tick that has begun can go on in the state paused.")
+                : Optional.empty();
     }
 
     private Optional<String> unseenWorkOf(String name) {
