@@ -47,12 +47,13 @@ final class MvcRequest {
     }
 
     /** Spring Boot serves its endpoints through Spring MVC whenever it has a dispatcher, also beside Jersey. */
-    static void warnIfUnchecked(ApplicationContext spring) {
+    static void logIfUnchecked(ApplicationContext spring) {
         ClassLoader loader = spring.getClassLoader();
         if (!ClassUtils.isPresent(DISPATCHER, loader)
                 || spring.getBeanNamesForType(ClassUtils.resolveClassName(DISPATCHER, loader), true, false).length
                         == 0) {
-            LOG.warn(
+            // No warning, because the application may well have that rule.
+            LOG.info(
                     "The actuator endpoint redlock allows actions. Without Spring MVC it cannot check their paths, so whoever"
                             + " may post to one path can take every action. Protect the whole endpoint with one rule.");
         }

@@ -28,11 +28,11 @@ final class RedlockEndpointAutoConfiguration {
     }
 
     @Bean
-    SmartInitializingSingleton redlockUncheckedPathWarning(
+    SmartInitializingSingleton redlockUncheckedPathAdvice(
             ApplicationContext spring, RedlockEndpointProperties properties) {
         return () -> {
             if (properties.allowActions()) {
-                MvcRequest.warnIfUnchecked(spring);
+                MvcRequest.logIfUnchecked(spring);
             }
         };
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("camel-contract")
 final class WebStacksIT {
 
-    private static final String WARNING = "Protect the whole endpoint with one rule";
+    private static final String ADVICE = "Protect the whole endpoint with one rule";
     private static final Map<String, String> ORDERS = Map.of("name", "orders");
 
     @AutoClose
@@ -44,7 +44,7 @@ final class WebStacksIT {
                     .containsOnly(400);
 
             assertWorks(operator);
-            assertThat(member.log).as(stack).noneMatch(line -> line.contains(WARNING));
+            assertThat(member.log).as(stack).noneMatch(line -> line.contains(ADVICE));
         }
     }
 
@@ -55,14 +55,14 @@ final class WebStacksIT {
         "Jersey, webmvc|webflux, servlet, false",
         "Jersey on a management port, webmvc|webflux, servlet, true"
     })
-    void theOtherStacksWorkAndWarn(String stack, String absent, String type, boolean hasManagementPort)
+    void theOtherStacksWorkAndAdviseOneRule(String stack, String absent, String type, boolean hasManagementPort)
             throws Exception {
         try (WebMember member = start(absent, hasManagementPort, "spring.main.web-application-type=" + type)) {
             assertWorks(member.endpoint());
 
             assertThat(member.log)
                     .as(stack)
-                    .filteredOn(line -> line.contains(WARNING))
+                    .filteredOn(line -> line.contains(ADVICE))
                     .hasSize(1);
         }
     }
@@ -72,7 +72,7 @@ final class WebStacksIT {
         try (WebMember member = start("webmvc|jersey", false, "management.endpoint.redlock.allow-actions=false")) {
             assertThat(member.endpoint().post("/disable", ORDERS).status()).isEqualTo(403);
 
-            assertThat(member.log).noneMatch(line -> line.contains(WARNING));
+            assertThat(member.log).noneMatch(line -> line.contains(ADVICE));
         }
     }
 
