@@ -4,8 +4,10 @@ package io.camelredlock.core;
 /**
  * Receives the measurements of an engine. Override the methods that you need.
  *
- * <p>The engine calls them concurrently on its own threads, so they must be thread-safe and fast. It logs the first
- * exception and ignores the rest. For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()},
+ * <p>The engine calls them concurrently on its own threads, also on its timer and under its locks. So they must be
+ * thread-safe and fast. It logs the first exception and ignores the rest.
+ *
+ * <p>For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()},
  * {@link Redlock#takeoverDelay()}, {@link Admin#leases()} and {@link LeaderElection#isLeader()}.
  */
 public interface Metrics {

@@ -13,6 +13,8 @@ import java.util.Optional;
  * <li>It sends a command again only if the server rejected it without running it, and never after a later command of the same token has
  *     run. After a reconnect it resends only releases (S-C3).
  * <li>It is thread-safe, never blocks, and never calls back on the caller's thread. Its callbacks never overlap.
+ * <li>During a callback it holds no lock that {@link #submit} needs. The engine calls {@code submit} under its own locks, which a
+ *     callback takes too, so the two threads would deadlock.
  * <li>It throws nothing while the server is down, and keeps reconnecting in the background.
  * <li>It keeps an undelivered release for its ttl and sends it first after a reconnect.
  * </ul>

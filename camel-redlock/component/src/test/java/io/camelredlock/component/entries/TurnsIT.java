@@ -132,7 +132,8 @@ final class TurnsIT extends OneLockContext {
                     .multicast()
                     .parallelProcessing()
                     .shareUnitOfWork();
-            // Parallel parts share Camel's stack of routes, so a split in a route that they call fails now and then.
+            // The parallel parts split in their own route, to avoid
+            // src-docs/reference/known-issues.md#parallel-parts-fail-in-a-called-split.
             for (ProcessorDefinition<?> parent : List.of(r.from("direct:parts"), parallel, parallel)) {
                 parent.split(r.constant("a,b"), ",").shareUnitOfWork().to(step).process(bean);
             }

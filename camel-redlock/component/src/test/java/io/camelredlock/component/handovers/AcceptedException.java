@@ -46,9 +46,12 @@ enum AcceptedException {
         boolean outlivesLease = flow.leavesNamespace() && fault != Fault.LOST;
         return switch (this) {
             case LONG_QUEUED_WORK -> cell.isMaster() && outlivesLease && keptSecond;
-            case ITEM_LEAVES_QUEUE -> false; // HandOverCase avoids that moment
+            // HandOverCase avoids the moment of src-docs/reference/known-issues.md#a-queued-item-is-overlooked.
+            case ITEM_LEAVES_QUEUE -> false;
             case QUEUE_UNDER_POLICY -> !cell.isMaster() && outlivesLease;
-            case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE -> false; // HandOverCase leaves these cases out
+            // HandOverCase leaves these cases out: src-docs/reference/known-issues.md#a-queue-stops-before-its-sender
+            // and src-docs/reference/known-issues.md#a-poller-acknowledges-too-late.
+            case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE -> false;
             case PARALLEL_ON_COMPLETION ->
                 flow == Flow.PARALLEL_ON_COMPLETION
                         && (fault == Fault.LOST || (fault == Fault.TWO_AT_ONCE && (keptSecond || !cell.isMaster())));

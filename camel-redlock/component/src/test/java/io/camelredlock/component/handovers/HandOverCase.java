@@ -40,6 +40,7 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event, boole
         if (!isMaster && flow == Flow.SEDA_IN_NAMESPACE) {
             // At the other events Camel's policy stops its routes in any order, and may wait for its time-out.
             // Before a move, that is harmless only if the sender has been suspended.
+            // See src-docs/reference/known-issues.md#a-queue-stops-before-its-sender.
             boolean isFedDuringMove = event == Event.BALANCE && !input.isSuspendable();
             return !input.isReal()
                     && event != Event.STOP_VIEW
@@ -69,6 +70,7 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event, boole
     /**
      * At these events Camel trusts a single count, which right after a read can miss the item, as {@code ItemLeavingQueueIT} shows.
      * To admit that fault here would also excuse a stop that never waits for the queue.
+     * See src-docs/reference/known-issues.md#a-queued-item-is-overlooked.
      */
     private boolean mayOverlookQueuedItem() {
         return isMaster

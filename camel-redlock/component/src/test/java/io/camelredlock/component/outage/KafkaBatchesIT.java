@@ -105,7 +105,7 @@ class KafkaBatchesIT {
     }
 
     @Test
-    @Tag("after-camel-4.14")
+    @Tag("after-camel-4.14") // src-docs/reference/known-issues.md#a-kafka-batch-is-skipped
     void theAdviceReturnsABatchThatLosesItsLock() throws Exception {
         String uri = topic("locked") + "&" + KafkaBroker.COMMITS_ITSELF;
         member.addService()

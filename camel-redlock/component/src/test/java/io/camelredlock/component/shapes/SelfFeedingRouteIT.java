@@ -83,6 +83,7 @@ final class SelfFeedingRouteIT extends OneLockContext {
     @Tag("lengthy")
     void withAFeatureInEachRound(Guard guard, Feed feed, RedisNodes nodes) throws Exception {
         if (feed == Feed.QUEUE && MOVING.contains(guard)) {
+            // See src-docs/reference/known-issues.md#a-route-that-feeds-itself-slows-down.
             rounds = 150;
         }
         assertThatPagesAreCollected(guard, feed, "direct:guarded", nodes);
