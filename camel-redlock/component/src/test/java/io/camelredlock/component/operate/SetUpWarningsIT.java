@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.apache.camel.ShutdownRunningTask;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.Builder;
 import org.apache.camel.builder.LambdaRouteBuilder;
@@ -80,6 +81,34 @@ final class SetUpWarningsIT extends OperatedMembers {
         });
 
         assertThat(warnedOf(GROUPS)).containsExactlyInAnyOrder("twice", "policy", "named");
+    }
+
+    @Test
+    void notOfGroupsThatMayEndWithTheirItemOrPoll() throws Exception {
+        startAsFollower(r -> {
+            batches(master(r, "counted", "direct:a").split(r.body()))
+                    .completionSize(r.header("lines"))
+                    .stop();
+            batches(master(r, "lambda", "direct:b").split(r.body()))
+                    .completionPredicate(part -> true)
+                    .stop();
+            batches(master(r, "timed", "direct:c").split(r.body()))
+                    .completionPredicate(part -> true)
+                    .completionTimeout(2_000)
+                    .stop();
+            batches(master(r, "unsplit", "direct:d"))
+                    .completionSize(r.header("lines"))
+                    .stop();
+            for (ShutdownRunningTask task : ShutdownRunningTask.values()) {
+                master(r, task.name(), "file:" + inbox.resolve(task.name()))
+                        .shutdownRunningTask(task)
+                        .aggregate(r.constant(true), AggregationStrategies.groupedBody())
+                        .completionFromBatchConsumer()
+                        .stop();
+            }
+        });
+
+        assertThat(warnedOf(GROUPS)).containsExactlyInAnyOrder("timed", "unsplit", "CompleteCurrentTaskOnly");
     }
 
     @Test

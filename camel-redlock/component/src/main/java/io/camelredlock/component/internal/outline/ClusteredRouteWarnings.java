@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
+import org.apache.camel.ShutdownRunningTask;
 import org.apache.camel.component.quartz.QuartzEndpoint;
 import org.apache.camel.processor.aggregate.AggregateProcessor;
 import org.apache.camel.processor.aggregate.MemoryAggregationRepository;
@@ -102,7 +103,24 @@ public final class ClusteredRouteWarnings {
         return (groups == null || groups.getClass() == MemoryAggregationRepository.class)
                 && !aggregator.isCompleteAllOnStop()
                 && HiddenRouteOptions.lacksForcedCompletion(route, aggregator)
-                && !endsWithSplit(aggregator);
+                && !endsWithSplit(aggregator)
+                && !(mayEndWithItem(aggregator) && isInSplit(route, step))
+                && !(aggregator.isCompletionFromBatchConsumer()
+                        && route.getShutdownRunningTask() == ShutdownRunningTask.CompleteAllTasks);
+    }
+
+    /** We cannot read a rule of the application. But a group that could outlast its item would need a time limit too. */
+    private static boolean mayEndWithItem(AggregateProcessor aggregator) {
+        return (aggregator.getCompletionPredicate() != null || aggregator.getCompletionSizeExpression() != null)
+                && aggregator.getCompletionTimeout() <= 0
+                && aggregator.getCompletionTimeoutExpression() == null
+                && aggregator.getCompletionInterval() <= 0;
+    }
+
+    private static boolean isInSplit(Route route, OutlineStep step) {
+        return stepsOf(route).stream()
+                .flatMap(OutlineStep::nested)
+                .anyMatch(outer -> outer.is("split") && outer.nested().anyMatch(step::equals));
     }
 
     /** A group that the last part of a split completes is never open after its item. */
