@@ -25,6 +25,7 @@ public final class Benchmarks {
     private static final String EMBEDDED = "embedded";
     private static final List<String> ALL = List.of(
             "HandOver",
+            "QuickTakeover",
             "PauseCosts",
             "Pairs",
             "OwnCores",

@@ -57,6 +57,9 @@ final class HandOver {
         List<RouteGroup> groups = ours(Service.REDLOCK, 1, 1);
         groups.add(
                 group(Service.REDLOCK_FAILOVER_PRESET, open(RedisNodes.start(1)).addresses()));
+        for (CrashSetup setup : List.of(CrashSetup.SENTINEL_3_S_TTL_9_S, CrashSetup.THREE_MASTERS_TTL_3_S)) {
+            groups.add(open(setup.newGroup(open(setup.startServers()))));
+        }
         int engines = groups.size();
         groups.addAll(theirs());
         startLeaders(groups, 1);
@@ -74,7 +77,7 @@ final class HandOver {
             stopLeaders(groups.subList(engines, groups.size()), stops);
         }
         add("stop", stops);
-        for (int round = 0; parts.contains("crash") && round < scale.pick(1, 3); round++) {
+        for (int round = 0; parts.contains("crash") && round < scale.pick(1, 5); round++) {
             addFollowers(groups);
             Calm.await();
             groups.forEach(RouteGroup::killLeader);

@@ -21,14 +21,16 @@ final class HandOverChart {
     private static final List<Series> SERIES = List.of(
             new Series(Engine.NAME, "camel-redlock", OURS),
             new Series(Service.REDLOCK_FAILOVER_PRESET.name(), "with preset=failover", OURS),
+            new Series(CrashSetup.SENTINEL_3_S_TTL_9_S.name(), "on Sentinel, preset, ttl=9s", OURS),
+            new Series(CrashSetup.THREE_MASTERS_TTL_3_S.name(), "on three masters, ttl=3s", OURS),
             new Series(Service.ZOOKEEPER_10_S_SESSION.name(), "ZooKeeper, 10 s session", THEIRS),
             new Series(Service.KUBERNETES.name(), "Kubernetes", THEIRS),
             new Series(Service.FILE_LOCK.name(), "file lock", THEIRS),
             new Series(Service.FILE_LOCK_EVERY_SECOND.name(), "file lock, 1 s interval", THEIRS));
 
-    private static final int STOP_X = 200;
-    private static final int CRASH_X = 400;
-    private static final int LONGEST_BAR = 260;
+    private static final int STOP_X = 210;
+    private static final int CRASH_X = 420;
+    private static final int LONGEST_BAR = 245;
     private static final int ROW_HEIGHT = 23;
     private static final int FIRST_BASELINE = 48;
 
@@ -60,12 +62,13 @@ final class HandOverChart {
         }
         return String.format(Locale.ROOT, """
                 <svg xmlns="http://www.w3.org/2000/svg" width="720" height="%1$d" viewBox="0 0 720 %1$d" font-family="sans-serif" font-size="14">
-                  <title>The median pause of a master: route when its leader stops or crashes, for each cluster service.</title>
+                  <title>The median time for which a master: route stands still when its leader stops or crashes, for each cluster service.</title>
                   <rect width="720" height="%1$d" fill="#fff"/>
-                  <text x="%2$d" y="22" font-weight="bold">Pause after a stop</text>
-                  <text x="%3$d" y="22" font-weight="bold">Pause after a crash</text>
-                %4$s</svg>
-                """, y, STOP_X, CRASH_X, rows);
+                  <text x="%2$d" y="22" font-weight="bold">Stands still after a stop</text>
+                  <text x="%3$d" y="22" font-weight="bold">Stands still after a crash</text>
+                %4$s  <text x="%2$d" y="%5$d" font-size="12">Each figure for a crash follows from a chosen time-out.</text>
+                </svg>
+                """, y + ROW_HEIGHT / 2, STOP_X, CRASH_X, rows, y);
     }
 
     private static String bar(int x, int y, double seconds, double longest, String colour) {

@@ -6,6 +6,7 @@ import io.camelredlock.benchmarks.clients.Samples;
 import io.camelredlock.benchmarks.routes.Platform;
 import io.camelredlock.benchmarks.routes.RouteMember;
 import io.camelredlock.benchmarks.routes.RouteMember.Service;
+import io.camelredlock.testkit.internal.server.Signals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,9 +97,41 @@ final class RouteGroup implements AutoCloseable {
     /** Adds the gap of each route after the leader has gone. The follower is then the only member. */
     void measureTakeover(Samples gaps) throws InterruptedException {
         for (int route : awaitRoutes(routes)) {
-            gaps.add(newest().ask("first " + route) - lastNanos[route]);
+            long gap = newest().ask("first " + route) - lastNanos[route];
+            if (gap < 0) {
+                throw new IllegalStateException("the leader of " + name + " lost its term before the event");
+            }
+            gaps.add(gap);
         }
         members.remove(0).close();
+    }
+
+    /** Waits until a member leads and runs the first route, and returns the fencing token of its term. */
+    long awaitTerm() throws InterruptedException {
+        long start = System.nanoTime();
+        while (System.nanoTime() - start < PATIENCE.toNanos()) {
+            Thread.sleep(200);
+            long term = members.get(0).ask("term 0");
+            if (term != 0 && members.get(0).ask("last 0") > start) {
+                return term;
+            }
+            members.add(members.remove(0));
+        }
+        throw new IllegalStateException("no member of " + name + " leads");
+    }
+
+    /** Adds the gap before the term that {@link #awaitTerm} has found. The same member may have led before it. */
+    void measureLatestGap(Samples gaps) {
+        ClientProcess leader = members.get(0);
+        gaps.add(leader.ask("afterGap") - Math.max(leader.ask("beforeGap"), newest().ask("last 0")));
+    }
+
+    void freezeLeaderForHalfATtl() throws InterruptedException {
+        ClientProcess leader = members.get(0);
+        long millis = leader.ask("ttl") / 2;
+        Signals.stop(leader.pid());
+        Thread.sleep(millis);
+        Signals.resume(leader.pid());
     }
 
     /** Lets the leader resign and adds the gap. The two members swap their roles. */

@@ -3,6 +3,7 @@ package io.camelredlock.benchmarks.routes;
 
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockClusterView;
 import java.nio.charset.StandardCharsets;
 import java.util.Scanner;
 import java.util.UUID;
@@ -18,7 +19,7 @@ import org.apache.camel.impl.DefaultCamelContext;
 
 /**
  * A JVM with {@code master:} routes, each in a namespace of its own and with a message every 10 ms. It reads one order a line, and
- * answers each with a time of {@link System#nanoTime}, which all JVMs of a machine share.
+ * answers each with a number. Times are those of {@link System#nanoTime}, which all JVMs of a machine share.
  */
 public final class RouteMember {
 
@@ -28,6 +29,10 @@ public final class RouteMember {
         REDLOCK_BALANCED,
         REDLOCK_CLUSTER_ACTIONS,
         REDLOCK_FAILOVER_PRESET,
+        REDLOCK_PRESET_TTL_12_S,
+        REDLOCK_PRESET_TTL_9_S,
+        /** Also has a {@code maxTtl} of 20 s. */
+        REDLOCK_TTL_3_S,
         /** Its address is the name of a group of {@link KubernetesPods}. */
         KUBERNETES,
         FILE_LOCK,
@@ -37,9 +42,13 @@ public final class RouteMember {
         ZOOKEEPER_10_S_SESSION
     }
 
+    /** Two messages of a route that are over a second apart. */
+    private record Gap(long beforeNanos, long afterNanos) {}
+
     private final CamelContext context = new DefaultCamelContext();
     private AtomicLongArray first = new AtomicLongArray(0);
     private AtomicLongArray last = new AtomicLongArray(0);
+    private volatile Gap latestGap = new Gap(0, 0);
 
     private RouteMember() {}
 
@@ -57,7 +66,6 @@ public final class RouteMember {
         System.exit(0);
     }
 
-    /** {@code first} and {@code last} give the time of a route's first and last message, or 0 if it has had none. */
     private long obey(String[] order) throws Exception {
         switch (order[0]) {
             case "start" -> start(Service.valueOf(order[1]), Integer.parseInt(order[2]), order[3]);
@@ -66,15 +74,31 @@ public final class RouteMember {
             case "pause" -> pause("job" + order[1]);
             case "resume" -> admin().resume("job" + order[1]);
             case "forget" -> IntStream.range(0, first.length()).forEach(route -> first.set(route, 0));
-            case "first" -> {
-                return first.get(Integer.parseInt(order[1]));
+            default -> {
+                return answer(order);
             }
-            case "last" -> {
-                return last.get(Integer.parseInt(order[1]));
-            }
-            default -> throw new IllegalArgumentException("unknown order " + order[0]);
         }
         return System.nanoTime();
+    }
+
+    /** {@code first} and {@code last} give the time of a route's first and last message, and {@code term} its fencing token; 0 if it has none. */
+    private long answer(String[] question) throws Exception {
+        return switch (question[0]) {
+            case "first" -> first.get(Integer.parseInt(question[1]));
+            case "last" -> last.get(Integer.parseInt(question[1]));
+            case "beforeGap" -> latestGap.beforeNanos();
+            case "afterGap" -> latestGap.afterNanos();
+            case "term" ->
+                ((RedlockClusterView) cluster().getView("job" + question[1]))
+                        .fencingToken()
+                        .orElse(0);
+            case "ttl" -> cluster().redlock().options().ttl().toMillis();
+            default -> throw new IllegalArgumentException("unknown order " + question[0]);
+        };
+    }
+
+    private RedlockClusterService cluster() {
+        return context.hasService(RedlockClusterService.class);
     }
 
     private RedlockAdmin admin() {
@@ -98,28 +122,21 @@ public final class RouteMember {
                 builder -> IntStream.range(0, routes)
                         .forEach(route -> builder.from(
                                         "master:job" + route + ":timer:job" + route + "?delay=0&period=10")
-                                .process(exchange -> {
-                                    last.set(route, System.nanoTime());
-                                    first.compareAndSet(route, 0, last.get(route));
-                                })));
+                                .process(exchange -> noteMessage(route))));
         context.start();
+    }
+
+    private void noteMessage(int route) {
+        long now = System.nanoTime();
+        long before = last.getAndSet(route, now);
+        first.compareAndSet(route, 0, now);
+        if (now - before > TimeUnit.SECONDS.toNanos(1)) {
+            latestGap = new Gap(before, now);
+        }
     }
 
     public static CamelClusterService create(Service service, String address) {
         return switch (service) {
-            case REDLOCK, REDLOCK_CLUSTER_ACTIONS, REDLOCK_BALANCED, REDLOCK_FAILOVER_PRESET -> {
-                RedlockClusterService redlock = new RedlockClusterService();
-                redlock.setNodes(address);
-                redlock.setBalance(service == Service.REDLOCK_BALANCED);
-                if (service == Service.REDLOCK_FAILOVER_PRESET) {
-                    redlock.setPreset("failover");
-                    redlock.getConfiguration().setAddressLag(0L); // this address never moves
-                }
-                if (service == Service.REDLOCK_CLUSTER_ACTIONS) {
-                    redlock.setClusterActions(true);
-                }
-                yield redlock;
-            }
             case KUBERNETES -> new KubernetesPods(address).clusterService();
             case FILE_LOCK, FILE_LOCK_EVERY_SECOND -> {
                 FileLockClusterService files = new FileLockClusterService();
@@ -137,6 +154,30 @@ public final class RouteMember {
                 zooKeeper.setSessionTimeout(10_000);
                 yield zooKeeper;
             }
+            default -> redlock(service, address);
         };
+    }
+
+    private static RedlockClusterService redlock(Service service, String address) {
+        RedlockClusterService redlock = new RedlockClusterService();
+        redlock.setNodes(address);
+        switch (service) {
+            case REDLOCK_BALANCED -> redlock.setBalance(true);
+            case REDLOCK_CLUSTER_ACTIONS -> redlock.setClusterActions(true);
+            case REDLOCK_FAILOVER_PRESET -> {
+                redlock.setPreset("failover");
+                redlock.getConfiguration().setAddressLag(0L); // this address never moves
+            }
+            case REDLOCK_PRESET_TTL_12_S, REDLOCK_PRESET_TTL_9_S -> {
+                redlock.setPreset("failover");
+                redlock.setTtl(service == Service.REDLOCK_PRESET_TTL_12_S ? 12_000 : 9_000);
+            }
+            case REDLOCK_TTL_3_S -> {
+                redlock.setTtl(3_000);
+                redlock.setMaxTtl(20_000L);
+            }
+            default -> {}
+        }
+        return redlock;
     }
 }
