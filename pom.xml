@@ -61,7 +61,7 @@
     <!-- In a short run, the optimizing compiler only takes a core from the tests. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
     <!-- -Dslow adds the tests with these tags. -->
-    <excludedGroups>slow,camel-contract</excludedGroups>
+    <excludedGroups>slow,camel-contract,thorough</excludedGroups>
     <!-- Error Prone skips the folders with this path. The gate uses it to check the tests on their own. -->
     <lint.unchecked>generated</lint.unchecked>
     <!-- The tests provoke thousands of warnings. Their output goes to the reports under target. -->

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code .ci/judging} on a command that leaves prepared reports, as Maven would. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the build's scripts need Linux")
+@Tag("thorough")
 final class JudgingTest {
 
     private static final String PASSED = "<testcase classname='a.GoodIT(slow)'/>";

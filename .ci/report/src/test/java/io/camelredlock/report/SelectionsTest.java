@@ -79,10 +79,18 @@ final class SelectionsTest {
                 .toList();
 
         assertThat(selections).map(Selection::stage).isSubsetOf(names);
-        assertThat(ROOT.resolve("pom.xml"))
-                .as("the line of verify stands for this default")
+        assertThat(ROOT.resolve(".ci/stages"))
+                .as("the line of verify stands for this option")
                 .content()
-                .contains("<excludedGroups>slow,camel-contract</excludedGroups>");
+                .contains(" README.md -DexcludedGroups=slow,camel-contract\n");
+    }
+
+    @Test
+    void theTagThoroughTakesNoTestOutOfAStage() {
+        assertThat(tests).anyMatch(test -> test.tags().contains("thorough"));
+        assertThat(List.of(".ci/selections", ".ci/stages", ".ci/soaks", "camel-redlock/compatibility/pom.xml"))
+                .allSatisfy(file ->
+                        assertThat(ROOT.resolve(file)).content().doesNotContainPattern("(?m)^[^#\\n]*thorough"));
     }
 
     @Test

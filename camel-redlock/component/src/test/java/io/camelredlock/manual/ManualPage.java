@@ -77,8 +77,7 @@ record ManualPage(Path file, String text) {
         Stream<String> paths = find("`((?:\\.ci|\\.mvn|camel-redlock|examples|src-docs)/[\\w./-]+)`")
                 .filter(path -> !path.contains("/target/") && !Files.exists(Repository.ROOT.resolve(path)));
         Stream<String> names = find("`([\\w/]+\\.(?:java|lua)|[A-Z]\\w*[a-z](?:Test|IT))`")
-                .filter(name ->
-                        Repository.files("**/" + name + "{,.java}").findAny().isEmpty());
+                .filter(name -> !Repository.hasFile(name) && !Repository.hasFile(name + ".java"));
         return Stream.concat(paths, names).toList();
     }
 

@@ -18,6 +18,7 @@ final class Repository {
     private static final List<Path> FILES = Stream.of(
                     "README.md", "CHANGELOG.md", "pom.xml", ".ci", "camel-redlock", "examples", "src-docs")
             .flatMap(name -> walk(ROOT.resolve(name).toFile()))
+            .map(ROOT::relativize)
             .sorted()
             .toList();
 
@@ -26,7 +27,13 @@ final class Repository {
     /** The files whose path from the root matches the glob. */
     static Stream<Path> files(String glob) {
         var matcher = ROOT.getFileSystem().getPathMatcher("glob:" + glob);
-        return FILES.stream().filter(file -> matcher.matches(ROOT.relativize(file)));
+        return FILES.stream().filter(matcher::matches).map(ROOT::resolve);
+    }
+
+    /** Whether the path of some file ends with these names. It is much quicker than a glob. */
+    static boolean hasFile(String end) {
+        Path names = Path.of(end);
+        return FILES.stream().anyMatch(file -> file.endsWith(names));
     }
 
     static String read(Path file) {

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the true state, and free locks must be available.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The scene collects the futures and checks them.
+@Tag("thorough")
 class OneFailureTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);

@@ -62,6 +62,7 @@ class MarksAgainstRedisIT {
         assertThat(compare(nodes.get(0), Scripts::of)).as("marks found").isGreaterThan(STEPS / 4);
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0} -> {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             found and isHigher(found, number) and found or number | number

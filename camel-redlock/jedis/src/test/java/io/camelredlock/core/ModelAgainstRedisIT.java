@@ -58,6 +58,7 @@ class ModelAgainstRedisIT {
         assertThat(sum(episodes, RandomSteps::renewed)).as("renewals").isGreaterThan(STEPS / 100);
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0}: {1} -> {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             ACQUIRE | token, 'PX', ttl                  | token, 'PX', 2 * ttl

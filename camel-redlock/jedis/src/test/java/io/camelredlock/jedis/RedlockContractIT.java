@@ -52,6 +52,7 @@ final class RedlockContractIT {
         }
     }
 
+    @Tag("thorough")
     @Nested
     final class OnOneNode extends OverJedis {
         @RegisterExtension

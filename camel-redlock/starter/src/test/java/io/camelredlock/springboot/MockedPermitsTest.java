@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.Answers;
 
 /** An application's test of a bean that creates its {@link Permits} from a mock of the engine. */
+@Tag("thorough")
 final class MockedPermitsTest {
 
     @ParameterizedTest

@@ -42,6 +42,7 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /** Compares the cluster service with the connection factory that Spring Boot creates for Spring Data. Neither connects. */
+@Tag("thorough")
 final class SameRedisAsSpringDataTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(SpringDataRedis.class.getPackageName());

@@ -23,6 +23,7 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -91,6 +92,7 @@ final class ListenersIT {
                         .startsWith(name + " follows", name + " leads", name + " follows")));
     }
 
+    @Tag("thorough")
     @Test
     void aSlowListenerDelaysNothingElse() {
         view.addEventListener(onChange(led -> {

@@ -75,6 +75,7 @@ final class MasterRouteIT extends TwoMembers {
         assertThat(a.service.isLeader("orders")).isFalse();
     }
 
+    @Tag("thorough")
     @Test
     void stopViewStopsTheConsumerBeforeReleasing(RedisNodes nodes) throws Exception {
         a.route(ticking("a")).start();
@@ -126,6 +127,7 @@ final class MasterRouteIT extends TwoMembers {
         assertThat(journal.has("b2")).isFalse();
     }
 
+    @Tag("thorough")
     @Test
     void drainsBeforeReleasingWhenTheRouteStops(RedisNodes nodes) throws Exception {
         shortenTtl();
@@ -176,6 +178,7 @@ final class MasterRouteIT extends TwoMembers {
         assertThat(view.fencingToken()).hasValue(token);
     }
 
+    @Tag("thorough")
     @Test
     void aForcedStopLetsTheLeadershipExpire(RedisNodes nodes) throws Exception {
         shortenTtl();

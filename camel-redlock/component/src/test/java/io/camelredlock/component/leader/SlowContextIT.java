@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member leads neither while its context starts nor while it is suspended. */
+@Tag("thorough")
 final class SlowContextIT extends TwoMembers {
 
     /** Longer than a member needs to gain, and than camel-master waits before it starts a consumer. */

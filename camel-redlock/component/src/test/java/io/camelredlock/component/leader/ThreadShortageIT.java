@@ -14,9 +14,11 @@ import java.util.concurrent.ThreadFactory;
 import org.apache.camel.impl.engine.DefaultExecutorServiceManager;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.support.EventNotifierSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member recovers when the JVM cannot start a thread for a while. */
+@Tag("thorough")
 final class ThreadShortageIT extends TwoMembers {
 
     private static final Set<String> POOLS = Set.of("RedlockListeners", "RedlockEvents", "RedlockRoutes");

@@ -17,6 +17,7 @@ import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.engine.PooledExchangeFactory;
 import org.apache.camel.support.SynchronizationAdapter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -140,6 +141,7 @@ final class ExchangeScopeIT extends OneLockContext {
         return locks.send("direct:start", Map.of("next", "next", "slip", "direct:next"));
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0}")
     @MethodSource({"steps", "failures", "sharesAndMoves"})
     void theLockGoesWithTheExchange(String name, Consumer<RouteBuilder> route) throws Exception {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The parts of a split with shareUnitOfWork collect their locks in one exchange. */
+@Tag("thorough")
 class LargeSharedSplitIT extends OneLockContext {
 
     private final String name = "redlock:" + UUID.randomUUID() + "-${body}";

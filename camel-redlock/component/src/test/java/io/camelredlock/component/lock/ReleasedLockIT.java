@@ -14,11 +14,13 @@ import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.ProcessorDefinition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No exchange can re-enter a released lock. */
+@Tag("thorough")
 final class ReleasedLockIT extends OneLockContext {
 
     private Exchange send(Consumer<RouteBuilder> route) throws Exception {

@@ -17,9 +17,11 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The threads on which routes wait and resume. */
+@Tag("thorough")
 final class RouteThreadsIT extends OneLockContext {
 
     @BeforeEach

@@ -19,12 +19,14 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.support.builder.ExpressionBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Locks in the parts of an exchange, and in other copies that it waits for. */
+@Tag("thorough")
 final class SharedUnitOfWorkIT extends OneLockContext {
 
     private Exchange send(String body, Consumer<RouteBuilder> route) throws Exception {

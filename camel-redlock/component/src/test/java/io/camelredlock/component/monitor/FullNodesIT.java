@@ -20,10 +20,12 @@ import org.apache.camel.health.HealthCheck.State;
 import org.apache.camel.health.HealthCheckRegistry;
 import org.apache.camel.support.PluginHelper;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All reports name the cause when the nodes answer but cannot grant. */
+@Tag("thorough")
 final class FullNodesIT {
 
     @RegisterExtension

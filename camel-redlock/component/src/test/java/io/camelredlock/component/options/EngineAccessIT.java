@@ -20,10 +20,12 @@ import org.apache.camel.Exchange;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Java code gets the engine from the cluster service or the component. Default options, one Redis. */
+@Tag("thorough")
 final class EngineAccessIT {
 
     @RegisterExtension

@@ -21,12 +21,14 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The idempotent repository on one Redis whose memory is full, with default options. */
 @Isolated("captures the log")
+@Tag("thorough")
 final class FullRedisKeepsMessagesIT {
 
     private static final List<String> ORDERS =

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Date;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.quartz.QuartzComponent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -21,6 +22,7 @@ import org.quartz.spi.OperableTrigger;
 
 /** The start warns of a schedule that will lose a tick. */
 @Isolated("captures the log")
+@Tag("thorough")
 final class TickWarningsIT extends TwoTickingContexts {
 
     @RegisterExtension

@@ -13,10 +13,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two members with eight busy callers each, in virtual time. Zero permits stand for a plain lock. */
+@Tag("thorough")
 class FarMemberTest {
 
     private static final Duration EACH_WAY = Duration.ofNanos(200_000);

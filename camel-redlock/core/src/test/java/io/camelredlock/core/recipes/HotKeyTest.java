@@ -19,12 +19,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long a busy lock stands idle between two holders, in virtual time. A release and an acquire take two round trips. */
+@Tag("thorough")
 class HotKeyTest {
 
     private static final String NAME = "account";

@@ -118,6 +118,7 @@ final class LeaderSafetyIT {
         return before.isPresent() && meanwhile && before.equals(after) ? 1 : 0;
     }
 
+    @Tag("thorough")
     @Test
     void aSlowListenerDelaysNeitherLeasesNorOtherMembers(RedisNodes nodes) throws InterruptedException {
         Duration ttl = Duration.ofSeconds(1);

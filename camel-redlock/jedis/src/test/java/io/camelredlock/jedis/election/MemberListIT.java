@@ -141,6 +141,7 @@ class MemberListIT {
         }
     }
 
+    @Tag("thorough")
     @Test
     void classicEnginesWithoutNotificationsHaveMembersToo() {
         Redlock a = join(classic());

@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application may shut its threads down in any order: an engine that is closed after its timers still ends. */
+@Tag("thorough")
 final class CloseWithoutTimersIT {
 
     private static final Duration TTL = Duration.ofSeconds(10);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
+import io.camelredlock.springboot.CurrentLock;
+import io.camelredlock.springboot.WithLock;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
@@ -17,14 +19,22 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.annotation.DirtiesContext;
 
-/** Runs a scheduled method and the manual's repository bean. */
+/** Runs a scheduled method, a locked one, and the manual's repository bean. */
 @SpringBootTest(properties = "camel.cluster.redlock.nodes=embedded")
 @DirtiesContext
 class BeansIT {
 
+    static class Stock {
+
+        @WithLock("stock")
+        public long count() {
+            return CurrentLock.get().fencingToken();
+        }
+    }
+
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @Import({NightlyReport.class, Repositories.class})
+    @Import({NightlyReport.class, Repositories.class, Stock.class})
     static class Application extends RouteBuilder {
 
         private final AtomicInteger delivered = new AtomicInteger();
@@ -39,6 +49,11 @@ class BeansIT {
                     .end()
                     .process(exchange -> delivered.incrementAndGet());
         }
+    }
+
+    @Test
+    void eachCallOfALockedMethodHasALeaseOfItsOwn(@Autowired Stock stock) {
+        assertThat(stock.count()).isPositive().isLessThan(stock.count());
     }
 
     @Test

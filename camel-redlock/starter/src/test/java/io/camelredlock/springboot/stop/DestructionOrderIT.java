@@ -13,6 +13,7 @@ import jakarta.annotation.PreDestroy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -23,6 +24,7 @@ import org.springframework.util.ClassUtils;
  * An engine of the application's own outlasts Spring's executors. All other beans keep Spring's order, because they may hand their
  * last work to an executor through {@code @Async}, of which Spring knows no dependency.
  */
+@Tag("thorough")
 final class DestructionOrderIT {
 
     private final AnnotationConfigApplicationContext spring = new AnnotationConfigApplicationContext();

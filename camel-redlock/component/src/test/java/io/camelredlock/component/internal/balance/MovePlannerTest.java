@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ final class MovePlannerTest {
         return LONG ? IntStream.range(0, 300) : IntStream.of(0, 1, 2, 65, 262);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void settlesOnTheSharesAfterJoinsAndDeaths(int seed) {

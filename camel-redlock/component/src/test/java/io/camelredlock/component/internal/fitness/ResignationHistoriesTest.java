@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeded histories of two to ten members. {@code -Dtest.seed=2} picks others. */
+@Tag("thorough")
 final class ResignationHistoriesTest {
 
     private static final int HISTORIES = Boolean.getBoolean("redlock.long") ? 300 : 18;

@@ -21,6 +21,7 @@ import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheck.State;
 import org.apache.camel.health.HealthCheckRegistry;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ final class StartupHealthIT {
         }
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "preset ''{0}''")
     @ValueSource(strings = {"", "failover"})
     void firstLockAfterUpHasNoWait(String preset, RedisNodes nodes) throws Exception {

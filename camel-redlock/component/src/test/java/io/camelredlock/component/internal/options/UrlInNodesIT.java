@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member whose {@code nodes} is a URL with user, password and database. */
 @Isolated("reads the log")
+@Tag("thorough")
 final class UrlInNodesIT {
 
     @RegisterExtension

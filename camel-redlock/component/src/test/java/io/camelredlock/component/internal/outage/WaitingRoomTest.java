@@ -22,9 +22,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The timing of the room, with a real engine on a model of Redis in virtual time. */
+@Tag("thorough")
 class WaitingRoomTest {
 
     private static final Duration TIMEOUT = ofSeconds(10);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The order of turns and the timeouts of their waiters, without Redis or routes. */
@@ -36,6 +37,7 @@ final class ReentryTurnsTest {
         CONTEXT.stop();
     }
 
+    @Tag("thorough")
     @Test
     void afterEachEventNobodyWaitsWhomTheRuleAdmitsAndNobodyElseHasEntered() {
         List<ExecutorService> threads =

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class SingleAttemptTest {
         return cluster.servers().get(0).count(verb);
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0} members, the third node is {1}, timeout {2} ms")
     @CsvSource({"3, up, 0", "8, up, 0", "2, down, 0", "8, down, 0", "2, silent, 0", "8, silent, 0", "3, down, 3"})
     void noTickIsLost(int count, String third, long timeoutMillis) {

@@ -24,12 +24,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Another thread ends a lease at each clock reading of a heal or extension. A node cannot recognize a late heal, so the
  * engine must send nothing afterwards that creates or extends a key.
  */
+@Tag("thorough")
 class CommandsAfterReleaseTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);

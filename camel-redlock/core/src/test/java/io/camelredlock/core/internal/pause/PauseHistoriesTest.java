@@ -19,10 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded histories of simultaneous orders, skewed clocks, broken links and nodes that forget, in virtual time. */
+@Tag("thorough")
 final class PauseHistoriesTest {
 
     private static final List<String> NAMES = List.of("orders", "report");

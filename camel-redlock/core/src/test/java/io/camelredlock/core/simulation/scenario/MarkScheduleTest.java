@@ -4,11 +4,13 @@ package io.camelredlock.core.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.simulation.MutedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Random schedules of marks on one to five nodes. {@code -Dmarks.schedules} runs more, from {@code -Dmarks.seed}. */
 @ExtendWith(MutedLog.class)
+@Tag("thorough")
 class MarkScheduleTest {
 
     private static final int SCHEDULES = Integer.getInteger("marks.schedules", 40);

@@ -29,12 +29,14 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** A wrong kind of peer at an address is reported, and causes neither a hang nor a grant. */
+@Tag("thorough")
 class WrongPeerIT {
 
     @RegisterExtension

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A master gets a new replication id for reasons that leave its data alone (S-T2). */
 @Tag("servers")
+@Tag("thorough")
 final class BackupIT {
 
     private static final Duration TTL = Duration.ofSeconds(60);

@@ -43,6 +43,7 @@ import redis.clients.jedis.CommandArguments;
 
 /** Writing, keeping and replacing the data marker of a node (S-T2). */
 @Tag("servers")
+@Tag("thorough")
 class MarkerIT extends SingleNodeFixture {
     @RegisterExtension
     static final RedisNodesExtension REDIS =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A connection that misses votes is replaced soon, however long the ttl is (S-C2). */
+@Tag("thorough")
 final class LateConnectionIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A closed node has no thread and no connection, and refuses every call. */
+@Tag("thorough")
 class NodeCloseIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -16,10 +16,12 @@ import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Warnings about a node that still votes. */
+@Tag("thorough")
 class NodeWarningsIT {
 
     @RegisterExtension

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node writes further commands while it waits for replies, and keeps their order. */
 @Tag("servers")
+@Tag("thorough")
 class PipelineIT extends SingleNodeFixture {
 
     @RegisterExtension

@@ -26,11 +26,13 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Nodes whose memory is full and that evict nothing refuse new locks, but take nobody's away. */
+@Tag("thorough")
 class FullMemoryIT {
 
     private static final Duration TTL = Duration.ofSeconds(2);

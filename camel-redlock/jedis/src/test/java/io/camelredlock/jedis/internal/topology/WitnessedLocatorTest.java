@@ -20,10 +20,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** The rules of the mandate, with scripted witnesses and a clock that only the test moves. */
+@Tag("thorough")
 final class WitnessedLocatorTest implements Ticker {
 
     private static final Duration TTL = Duration.ofMillis(300);
