@@ -23,11 +23,14 @@ import org.apache.camel.health.HealthCheckHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -90,7 +93,8 @@ final class NestedMastersIT {
     }
 
     @Test
-    void theThreeReleasesLeadOneAfterTheOther() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void theThreeReleasesLeadOneAfterTheOther(CapturedOutput log) {
         ConfigurableApplicationContext old = start("old", "master:orders:", OldService.class);
         awaitTicks();
         ConfigurableApplicationContext nested = startNested();
@@ -98,12 +102,14 @@ final class NestedMastersIT {
         awaitTicks();
         old.close();
         awaitTicks();
+        awaitReady(nested);
         start("new", "master:orders:");
         awaitTicks();
         nested.close();
         awaitTicks();
 
         assertThat(leaders()).containsExactly("old", "nested", "new");
+        assertThat(log).doesNotContain("Cannot read the field");
     }
 
     @Test

@@ -42,7 +42,11 @@ public final class RouteNamespaces {
 
     /** Whether the route begins with {@code master:}, under whatever name the application has registered it. */
     public static boolean isMaster(Route route) {
-        return HAS_MASTER && Master.isEndpoint(route.getEndpoint());
+        return isMaster(route.getEndpoint());
+    }
+
+    public static boolean isMaster(Endpoint endpoint) {
+        return HAS_MASTER && Master.isEndpoint(endpoint);
     }
 
     /** Whether only ClusteredRoutePolicies keep the route from working, and none of them takes this member for the leader. */

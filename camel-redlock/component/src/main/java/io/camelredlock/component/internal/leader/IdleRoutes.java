@@ -78,8 +78,8 @@ final class IdleRoutes {
         if (consumer instanceof ScheduledPollConsumer polling) {
             return !polling.isSchedulerStarted() && polling.getCounter() == 0;
         }
-        if (!(consumer instanceof Consumer known)) {
-            return false;
+        if (!(consumer instanceof Consumer known) || RouteNamespaces.isMaster(known.getEndpoint())) {
+            return false; // a nested master: hides the real consumer
         }
         Endpoint source = known.getEndpoint();
         if (EndpointInspector.isOf(source, "quartz")) {
