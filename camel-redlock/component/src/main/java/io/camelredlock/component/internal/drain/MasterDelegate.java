@@ -137,8 +137,19 @@ public final class MasterDelegate {
                 .filter(known -> ServiceHelper.isStarted(known.master))
                 .orElse(null);
         if (next != null && ((next != this && next.connectsUnseen()) || !next.hasNoConsumer())) {
-            Thread.interrupted(); // the stop has interrupted this thread, which could fail the start
-            ServiceHelper.startService(EndpointInspector.sourceOf(present.getEndpoint()), present.getProcessor());
+            startSteps(present);
+        }
+    }
+
+    private static void startSteps(Route route) {
+        Thread.interrupted(); // the stop has interrupted this thread, which could fail the start
+        try {
+            ServiceHelper.startService(EndpointInspector.sourceOf(route.getEndpoint()), route.getProcessor());
+        } catch (RuntimeException failed) {
+            LOG.warn(
+                    "Cannot start the steps of route {} again after a slow login, so its exchanges fail. Restart the route",
+                    route.getRouteId(),
+                    failed);
         }
     }
 
