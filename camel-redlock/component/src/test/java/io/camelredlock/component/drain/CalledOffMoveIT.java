@@ -33,14 +33,27 @@ final class CalledOffMoveIT extends LeavingLeader {
     @ValueSource(booleans = {true, false})
     void aSubscriberOfPubSubRestartsAfterItsExchange(boolean isMaster) throws Exception {
         FeedEndpoint feed = new PubSubLikeFeed(a, "orders", journal).register().deferring(true);
-        ClusteredRoutePolicy policy = ClusteredRoutePolicy.forNamespace("orders");
 
-        callMoveOff(
-                feed, r -> isMaster ? r.from(SOURCE) : r.from("feed://orders").routePolicy(policy));
+        callMoveOff(feed, clusteredSource(isMaster));
 
         assertThat(journal.entries())
                 .containsSubsequence("item ends", "disconnects")
                 .containsOnlyOnce("disconnects");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestartThatFailsIsTriedAgain(boolean isMaster) throws Exception {
+        FeedEndpoint feed = new PubSubLikeFeed(a, "orders", journal).register().deferring(true);
+        feed.duringLogin(() -> {
+            if (journal.count("logs in") == 2) {
+                throw new IllegalStateException("the broker refuses the login");
+            }
+        });
+
+        callMoveOff(feed, clusteredSource(isMaster));
+
+        assertThat(journal.count("logs in")).isEqualTo(3);
     }
 
     @Test
@@ -68,6 +81,11 @@ final class CalledOffMoveIT extends LeavingLeader {
 
     private FeedEndpoint feed() {
         return FeedEndpoint.addTo(a, "orders", journal);
+    }
+
+    private static Function<RouteBuilder, RouteDefinition> clusteredSource(boolean isMaster) throws Exception {
+        ClusteredRoutePolicy policy = ClusteredRoutePolicy.forNamespace("orders");
+        return r -> isMaster ? r.from(SOURCE) : r.from("feed://orders").routePolicy(policy);
     }
 
     private void callMoveOff(FeedEndpoint feed, Function<RouteBuilder, RouteDefinition> from) throws Exception {

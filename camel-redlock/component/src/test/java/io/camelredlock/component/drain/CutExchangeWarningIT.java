@@ -104,6 +104,17 @@ final class CutExchangeWarningIT extends LeavingLeader {
                 .doesNotContain(WARNING);
     }
 
+    @Test
+    void theOptionWarnsOfAFailedStopAndStillFinishesTheWork() throws Exception {
+        feed.afterLogout(() -> {
+            throw new IllegalStateException("the broker is gone");
+        });
+        start(r -> addWork(r.from(SOURCE).routePolicy(TestRoutes.stopConsumerFirst())));
+
+        assertThat(outcomesOfTwoItems(() -> beginToEnd("disable"))).containsOnly("succeeds");
+        assertThat(log.text()).containsOnlyOnce("Cannot stop the consumer of route 'work'");
+    }
+
     private void addWork(RouteDefinition route) {
         route.routeId("work")
                 .process(exchange -> {
