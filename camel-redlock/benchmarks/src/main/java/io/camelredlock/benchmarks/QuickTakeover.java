@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What a shorter ttl gains and risks, for each {@link CrashSetup}: how long a route stands still after its leader's crash, and how often
+ * Measures for each {@link CrashSetup} how long a route stands still after its leader's crash, and how often
  * a term outlasts a fault. The set-ups run side by side, each with its own servers and two member JVMs.
  * {@code parts=crash,fault} selects events.
  */
