@@ -64,7 +64,7 @@ final class ItemLeavingQueueIT extends LeavingLeader {
                     .to(target);
             r.from(source).routeId("queue").process(journal.step("saves"));
         });
-        // On Camel 4.14, a queue behind master: may not exist before its consumer starts.
+        // See src-docs/reference/known-issues.md#a-queue-is-missing-between-terms.
         await("the queue").atMost(PATIENCE).until(() -> source.equals(QUEUE) || a.consumes("queue"));
         hasItem.set(true);
         return taken.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);

@@ -86,7 +86,7 @@ final class Sources implements AutoCloseable {
     }
 
     static void enqueue(CamelContext member, String queue, int item) {
-        // On Camel 4.14, a queue behind master: may not exist, and the producer does not create it.
+        // This creates the queue. See src-docs/reference/known-issues.md#a-queue-is-missing-between-terms.
         member.getEndpoint("seda:" + queue, SedaEndpoint.class).getQueue();
         member.getRegistry().findSingleByType(ProducerTemplate.class).sendBody("seda:" + queue, item);
     }

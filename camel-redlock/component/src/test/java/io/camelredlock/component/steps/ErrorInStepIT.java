@@ -138,7 +138,7 @@ class ErrorInStepIT extends OneLockContext {
         locks.awaitFree("a");
     }
 
-    /** Camel 4.14 fails such a recipientList with a NullPointerException of its own. */
+    /** See src-docs/reference/known-issues.md#a-recipients-failure-is-hidden. */
     @Test
     @Tag("after-camel-4.14")
     void useOriginalStillKeepsTheMessageOfARecipientList() throws Exception {
