@@ -37,11 +37,13 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
     /** Those that Camel has announced during the stop. It lists them only afterwards, perhaps after the refusal has begun. */
     private final Queue<Endpoint> announced = new ConcurrentLinkedQueue<>();
 
+    private volatile boolean stopHasBegun;
     private volatile boolean refusing;
 
     @Override
     public void onContextStopping(CamelContext context) {
         if (!context.isStopping() && !context.isStopped()) {
+            stopHasBegun = true;
             earlier = context.getEndpoints().stream()
                     .filter(StoppedRouteSendRefusal::isDirect)
                     .toList();
@@ -50,13 +52,14 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
 
     @Override
     public void onContextStarted(CamelContext context) {
+        stopHasBegun = false;
         earlier = List.of();
         announced.clear();
     }
 
     @Override
     public void onEndpointAdd(Endpoint endpoint) {
-        if (isDirect(endpoint) && endpoint.getCamelContext().isStopping()) {
+        if (stopHasBegun && isDirect(endpoint)) {
             announced.add(endpoint);
         }
         if (refusing) {
@@ -98,7 +101,11 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
     }
 
     private static boolean isDirect(Endpoint endpoint) {
-        return endpoint.getEndpointUri().startsWith("direct:");
+        try {
+            return endpoint.getEndpointUri().startsWith("direct:");
+        } catch (IllegalArgumentException withoutUri) {
+            return false; // Camel accepts such an endpoint from an application's own component.
+        }
     }
 
     private void refuseAt(Endpoint endpoint) {
