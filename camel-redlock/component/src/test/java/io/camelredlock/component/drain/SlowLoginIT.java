@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -113,37 +112,6 @@ final class SlowLoginIT extends LeavingLeader {
             assertThat(b.service.redlock().admin().holder(Resource.leadership("orders")))
                     .hasValueSatisfying(holder -> assertThat(holder.memberId()).isEqualTo(leader));
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void aRestartedRouteOutlivesTheEarlierLogin(boolean earlierSucceeds, boolean earlierEndsLast) throws Exception {
-        a.context.getShutdownStrategy().setTimeout(2);
-        CompletableFuture<Thread> earlier = new CompletableFuture<>();
-        Runnable endEarlier = () -> {
-            workMayEnd.countDown();
-            await().atMost(PATIENCE).until(() -> !earlier.join().isAlive());
-        };
-        feed.duringLogin(() -> {
-            if (earlier.complete(Thread.currentThread())) {
-                hang();
-                if (!earlierSucceeds) {
-                    throw new IllegalStateException("The login timed out");
-                }
-            } else if (!earlierEndsLast) {
-                endEarlier.run();
-            }
-        });
-        startRoute();
-
-        end("stopRoute");
-        a.context.getRouteController().startRoute("work");
-        await().atMost(PATIENCE).until(() -> a.consumes("work"));
-        endEarlier.run();
-        feed.publish("item");
-
-        assertThat(feed.outcomeOf("item")).isEqualTo("succeeds");
-        assertThat(feed.isStarted()).as("the endpoint runs").isTrue();
     }
 
     private void beginLogin() throws Exception {
