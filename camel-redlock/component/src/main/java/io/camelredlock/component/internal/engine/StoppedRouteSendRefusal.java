@@ -34,16 +34,11 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
      */
     private volatile List<Endpoint> earlier = List.of();
 
-    /** Those that Camel has announced during the stop. It lists them only afterwards, perhaps after the refusal has begun. */
-    private final Queue<Endpoint> announced = new ConcurrentLinkedQueue<>();
-
-    private volatile boolean stopHasBegun;
     private volatile boolean refusing;
 
     @Override
     public void onContextStopping(CamelContext context) {
         if (!context.isStopping() && !context.isStopped()) {
-            stopHasBegun = true;
             earlier = context.getEndpoints().stream()
                     .filter(StoppedRouteSendRefusal::isDirect)
                     .toList();
@@ -52,16 +47,11 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
 
     @Override
     public void onContextStarted(CamelContext context) {
-        stopHasBegun = false;
         earlier = List.of();
-        announced.clear();
     }
 
     @Override
     public void onEndpointAdd(Endpoint endpoint) {
-        if (stopHasBegun && isDirect(endpoint)) {
-            announced.add(endpoint);
-        }
         if (refusing) {
             refuseAt(endpoint);
         }
@@ -73,7 +63,6 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
             if (context.isStopping()) {
                 refusing = true;
                 earlier.forEach(this::refuseAt);
-                announced.forEach(this::refuseAt);
                 context.getEndpoints().forEach(this::refuseAt);
             }
             wait.run();
@@ -101,11 +90,7 @@ final class StoppedRouteSendRefusal extends LifecycleStrategySupport {
     }
 
     private static boolean isDirect(Endpoint endpoint) {
-        try {
-            return endpoint.getEndpointUri().startsWith("direct:");
-        } catch (IllegalArgumentException withoutUri) {
-            return false; // Camel accepts such an endpoint from an application's own component.
-        }
+        return endpoint.getEndpointUri().startsWith("direct:");
     }
 
     private void refuseAt(Endpoint endpoint) {

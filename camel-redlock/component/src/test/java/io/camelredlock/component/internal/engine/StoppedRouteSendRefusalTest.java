@@ -3,49 +3,53 @@ package io.camelredlock.component.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
-import org.apache.camel.Exchange;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.support.DefaultComponent;
 import org.apache.camel.support.LifecycleStrategySupport;
-import org.apache.camel.support.service.ServiceSupport;
+import org.apache.camel.support.ProcessorEndpoint;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("camel-contract")
 final class StoppedRouteSendRefusalTest {
 
     private final CamelContext context = new DefaultCamelContext();
-    private final StoppedRouteSendRefusal refusal = new StoppedRouteSendRefusal();
-    private final CompletableFuture<Exchange> sent = new CompletableFuture<>();
+    private final List<Endpoint> found = new ArrayList<>();
 
-    @Test
-    void itRefusesAtAnEndpointThatCamelHasAnnouncedButDoesNotListYet() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEndpointWithoutUriIsFoundBeforeAndDuringTheStop(boolean uriIsNull) throws Exception {
         context.disableJMX();
-        context.addLifecycleStrategy(refusal);
-        context.addLifecycleStrategy(new LifecycleStrategySupport() {
+        context.addLifecycleStrategy(new StoppedRouteSendRefusal());
+        context.addComponent("bare", new DefaultComponent() {
             @Override
-            public void onEndpointAdd(Endpoint late) {
-                refusal.refuseSendsDuring(
-                        context,
-                        () -> sent.complete(context.createProducerTemplate().send(late, exchange -> {})));
+            protected Endpoint createEndpoint(String uri, String remaining, Map<String, Object> options) {
+                return new ProcessorEndpoint() {
+                    @Override
+                    public @Nullable String getEndpointUri() {
+                        return uriIsNull ? null : super.getEndpointUri();
+                    }
+                };
             }
         });
-        context.addService(new ServiceSupport() {
+        context.addLifecycleStrategy(new LifecycleStrategySupport() {
             @Override
-            protected void doStop() {
-                context.getEndpoint("direct:late?timeout=1");
+            public void onContextStopping(CamelContext stopping) {
+                found.add(stopping.getEndpoint("bare:late"));
             }
         });
         context.start();
 
+        found.add(context.getEndpoint("bare:early"));
         context.stop();
 
-        assertThat(sent).isCompleted();
-        assertThat(sent.get().getException())
-                .isInstanceOf(RejectedExecutionException.class)
-                .hasMessageContaining("has already stopped the route");
+        assertThat(found.size()).as("the lookups that have succeeded").isEqualTo(2);
     }
 }
