@@ -87,7 +87,12 @@ final class RestartDuringLoginIT extends LeavingLeader {
                 endEarlierLogin();
             }
         });
-        start(r -> r.from("master:orders:feed://orders").routeId("work").process(journal.step("saves")));
+        start(r -> r.from("master:orders:feed://orders")
+                .routeId("work")
+                .process(journal.step("item begins"))
+                .delay(500)
+                .syncDelayed()
+                .process(journal.step("saves item")));
         awaitEntry("logs in");
         restartRoute();
     }
