@@ -65,6 +65,12 @@
         <artifactId>camel-xml-io-dsl</artifactId>
         <version>${camel.elsewhere}</version>
       </dependency>
+      <!-- It brings Vert.x, which must stay that of camel-vertx-websocket. -->
+      <dependency>
+        <groupId>org.apache.camel</groupId>
+        <artifactId>camel-vertx-common</artifactId>
+        <version>4.17.0</version>
+      </dependency>
       <!-- ShedLock must not replace the Spring of the profile. -->
       <dependency>
         <groupId>net.javacrumbs.shedlock</groupId>
@@ -223,6 +229,18 @@
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-paho</artifactId>
       <version>4.14.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-paho-mqtt5</artifactId>
+      <version>4.17.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-vertx-websocket</artifactId>
+      <version>4.17.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

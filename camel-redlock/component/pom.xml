@@ -247,6 +247,18 @@
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
+      <artifactId>camel-paho-mqtt5</artifactId>
+      <version>4.17.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-vertx-websocket</artifactId>
+      <version>4.17.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
       <artifactId>camel-catalog</artifactId>
       <version>${camel.version}</version>
       <scope>test</scope>
