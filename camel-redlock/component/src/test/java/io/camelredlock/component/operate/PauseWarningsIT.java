@@ -40,6 +40,7 @@ final class PauseWarningsIT extends OperatedMembers {
 
         for (String name : List.of("batch", "tap", "tap-job", "queue-job", "led-job", "called-job")) {
             String routes = "The routes [\"" + name + "-route\"]";
+            assertThat(admin(a).pauseStatus(name).toString()).contains(routes).doesNotContainIgnoringCase("paused");
             assertThat(admin(a).pause(name, "maintenance", null)).contains(routes);
             awaitPaused(a, name);
             assertThat(admin(a).pauseStatus(name).get("warning")).asString().contains(routes);
@@ -94,6 +95,7 @@ final class PauseWarningsIT extends OperatedMembers {
         assertThat(admin(renamed).pauseStatus("orders").get("warning"))
                 .asString()
                 .contains(absent);
+        assertOnlyTheStateSaysPaused(renamed, "orders");
         assertThat(warnings(absent)).hasSize(1);
         assertThat(admin(renamed).resume("orders")).contains("is resumed");
     }
@@ -115,8 +117,9 @@ final class PauseWarningsIT extends OperatedMembers {
         assertThatIllegalArgumentException().isThrownBy(() -> admin(a).pause("report-north", "maintenance", null));
 
         assertThat(admin(a).pause("report", "maintenance", null))
-                .endsWith(option.isEmpty() ? "until its state is paused." : "can go on in the state paused.");
+                .endsWith(option.isEmpty() ? "until its state is paused." : "does not wait for a tick that has begun.");
         awaitPaused(a, "report");
+        assertOnlyTheStateSaysPaused(a, "report");
         soon().until(() -> a.context.getInflightRepository().size() == 0); // The status does not see their runs.
         journal.clear();
         soon().until(() -> journal.count("fired") > 3);
@@ -168,6 +171,12 @@ final class PauseWarningsIT extends OperatedMembers {
 
         assertThat(journal.entries()).isEmpty();
         assertThat(warnings(LOST)).singleElement().asString().contains("prices");
+    }
+
+    /** Scripts wait with {@code grep -q paused}. */
+    private static void assertOnlyTheStateSaysPaused(TestMember asked, String name) {
+        assertThat(admin(asked).pauseStatus(name).toString().replace("state=paused", ""))
+                .doesNotContainIgnoringCase("paused");
     }
 
     private List<String> warnings(String words) {

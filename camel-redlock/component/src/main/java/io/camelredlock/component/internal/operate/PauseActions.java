@@ -69,6 +69,7 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
         return SafeText.quoted(name) + (wasPaused ? " is resumed." : " was not paused.");
     }
 
+    /** Scripts wait with {@code grep -q paused}, so only the final state may have that word, and no warning or error. */
     public Map<String, Object> status(String name) {
         requireKnown(name);
         RedisReplies.await(pauses().refresh(Duration.ZERO));
@@ -147,7 +148,7 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
 
     private Optional<String> unseenTicksOf(String name) {
         return jobRoutes().computesNames(name)
-                ? Optional.of("This job has lockName, so a tick that has begun can go on in the state paused.")
+                ? Optional.of("This job has lockName, so the status does not wait for a tick that has begun.")
                 : Optional.empty();
     }
 
@@ -163,7 +164,7 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
                 ? Optional.empty()
                 : Optional.of("The routes " + routes
                         + " of this member, or routes that they call, may leave work behind, as in"
-                        + " a wire tap, aggregator or queue. That work can go on in the state paused.");
+                        + " a wire tap, aggregator or queue. The status does not wait for that work.");
     }
 
     private JobRoutes jobRoutes() {

@@ -211,7 +211,8 @@ public final class Round {
             giveUp(timeout, "");
             return;
         }
-        String note = ", and this process was paused or overloaded for " + lateNanos / 1_000_000 + " ms";
+        // Not "paused": pauseStatus passes this text on, and scripts wait for that word.
+        String note = ", and this process was frozen or overloaded for " + lateNanos / 1_000_000 + " ms";
         timer = nodes.timers().after(Math.min(lateNanos, timeout.toNanos()), () -> run(() -> giveUp(timeout, note)));
     }
 

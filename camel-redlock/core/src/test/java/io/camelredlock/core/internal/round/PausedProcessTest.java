@@ -60,7 +60,8 @@ class PausedProcessTest {
         assertThat(release).isDone();
         assertThat(cluster.awaitFailure(release))
                 .isInstanceOf(QuorumUnreachableException.class)
-                .hasMessageContaining("this process was paused or overloaded for");
+                .hasMessageContaining("this process was frozen or overloaded for")
+                .hasMessageNotContaining("paused");
     }
 
     @Test
@@ -74,6 +75,6 @@ class PausedProcessTest {
         assertThat(release).isDone();
         assertThat(cluster.awaitFailure(release))
                 .hasMessageContaining("no answer")
-                .hasMessageNotContaining("paused");
+                .hasMessageNotContaining("frozen");
     }
 }
