@@ -4,8 +4,10 @@ package io.camelredlock.springboot;
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.core.RedlockException;
 import java.security.Principal;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -94,11 +96,19 @@ final class RedlockActuatorEndpoint {
     }
 
     private static RedlockAdmin onThisMember(RedlockAdmin admin, @Nullable String member) {
-        if (namedMembers(member).anyMatch(named -> !named.equals(admin.memberId()))) {
-            throw new IllegalArgumentException("This action affects only the member that receives it, which is "
-                    + admin.memberId() + ", but the request names another. Use relay to reach that member.");
+        List<String> others = namedMembers(member)
+                .filter(named -> !named.equals(admin.memberId()))
+                .toList();
+        if (others.isEmpty()) {
+            return admin;
         }
-        return admin;
+        String id = admin.memberId();
+        // The id is the configured name and a random suffix.
+        String advice = others.stream().allMatch(named -> id.matches(Pattern.quote(named) + "-[^-]+"))
+                ? ". The request has only its name, which replicas can share. Set member to the full id."
+                : ", but the request names another. Use relay to reach that member.";
+        throw new IllegalArgumentException(
+                "This action affects only the member that receives it, which is " + id + advice);
     }
 
     private static RedlockAdmin onAllMembers(RedlockAdmin admin, @Nullable String member) {

@@ -199,6 +199,21 @@ final class ActuatorEndpointIT {
     }
 
     @Test
+    void asksForTheFullIdOfAMemberThatIsNamedAsConfigured() throws Exception {
+        String own = a.service().getString("member");
+        for (String action : List.of("/enable", "/resign", "/abandon", "/disable")) {
+            Reply reply = a.post(action, Map.of("name", "reports", "member", "a"));
+
+            assertBad(reply, "Set member to the full id");
+            assertThat(reply.body()).contains(own).doesNotContain("names another");
+        }
+        for (String other : List.of("b", "a-000000", own.substring(0, 4))) {
+            assertBad(a.post("/disable", Map.of("name", "reports", "member", other)), "names another");
+        }
+        assertThat(competes(a)).isTrue();
+    }
+
+    @Test
     void neverAnswersABrowserWithHtml() throws Exception {
         Reply reply = a.send(a.request("/holder?name=%3Cb%3E").header("Accept", "text/html,*/*;q=0.8"));
 
