@@ -85,7 +85,7 @@ public final class PrivateFields {
                             + " this class. The cause is {}",
                     name,
                     owner.getName(),
-                    consequenceOf(name),
+                    consequenceOf(owner, name),
                     cause.toString());
         }
     }
@@ -105,8 +105,10 @@ public final class PrivateFields {
         return found;
     }
 
-    private static String consequenceOf(String field) {
-        return switch (field) {
+    private static String consequenceOf(Class<?> owner, String field) {
+        // We read this$0 of two listeners. That of the policy serves only to reach the policy's executor.
+        boolean leadsToPolicy = field.equals("this$0") && owner.getName().contains("ClusteredRoutePolicy");
+        return switch (leadsToPolicy ? "leadershipExecutor" : field) {
             case "delegatedConsumer", "view" ->
                 "master: routes cannot finish their running exchanges at a stop or a move, nor retry a failed start";
             case "leadershipTaken" -> "a master: consumer that is still logging in may connect beside the next leader";

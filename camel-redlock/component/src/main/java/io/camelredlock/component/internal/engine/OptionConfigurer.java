@@ -29,6 +29,9 @@ public class OptionConfigurer extends PropertyConfigurerSupport
     private static final Logger LOG = LoggerFactory.getLogger(OptionConfigurer.class);
     private static final Set<String> SECRETS_UNKNOWN_TO_CAMEL = Set.of("sentinelusername", "sentinelpassword");
 
+    /** A no-break space counts anywhere, because a reader of Latin-1, such as Spring Boot's, puts a letter before it. */
+    private static final String STRAY_TEXT = "[=\\s].*|.*(\\s#.*|[\\s\"']|[\u00A0\u2007\u202F].*)";
+
     private final DurationUnitWarnings units = new DurationUnitWarnings();
     private final PropertyConfigurer setters;
     private final PropertyConfigurerGetter getters;
@@ -50,7 +53,7 @@ public class OptionConfigurer extends PropertyConfigurerSupport
         }
         // Text is not trimmed. A trimmed key prefix, for example, would separate this member from running members that
         // have the same setting.
-        if (name.matches("(?i)keyPrefix|clusterId") && String.valueOf(value).matches("=.*|.*(\\s#.*|[\\s\"'])")) {
+        if (name.matches("(?i)keyPrefix|clusterId") && String.valueOf(value).matches(STRAY_TEXT)) {
             LOG.warn(
                     "{} is [{}], including spaces, quotes, comments or a leading =; all members need the same value",
                     name,

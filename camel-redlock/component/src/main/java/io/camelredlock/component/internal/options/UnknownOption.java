@@ -22,6 +22,8 @@ final class UnknownOption {
             "prefix|namespace", "keyPrefix");
 
     private static final Set<String> MAPS = Set.of("attributes", "partitions");
+    private static final Map<String, String> OF_ONE_ROUTE =
+            Map.of("resignwhenstuck", "resignWhenStuck", "stopconsumerfirst", "stopConsumerFirst");
     private static final Set<String> OF_ONE_LOCK =
             Set.of("maxhold", "onlost", "holduntilcommit", "minhold", "permits", "failifnotacquired", "synchronous");
     private static final Set<String> OF_ONE_ENDPOINT = Set.of(
@@ -41,8 +43,9 @@ final class UnknownOption {
     /** {@code name} is an option's name, or a whole property or variable. */
     static String describe(String name, Collection<String> options) {
         String typed = letters(name).replaceFirst("^camel(cluster|component)redlock(configuration)?", "");
-        if (typed.equals("resignwhenstuck")) {
-            return name + " is not an option here. Set resignWhenStuck on the RedlockLeadershipPolicy of each route";
+        if (OF_ONE_ROUTE.containsKey(typed)) {
+            return name + " is not an option here. Set " + OF_ONE_ROUTE.get(typed)
+                    + " on the RedlockLeadershipPolicy of each route";
         }
         String nearest = nearest(typed, options);
         String message = name + " is not an option. The nearest option is " + StringHelper.camelCaseToDash(nearest);

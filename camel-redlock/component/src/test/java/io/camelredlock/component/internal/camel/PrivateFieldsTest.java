@@ -3,15 +3,17 @@ package io.camelredlock.component.internal.camel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.camelredlock.component.internal.options.CapturedLog;
 import org.apache.camel.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("captures the log")
 final class PrivateFieldsTest {
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
 
     @Test
     void aFieldOfAnotherTypeIsUnknown() {
@@ -23,20 +25,32 @@ final class PrivateFieldsTest {
 
     @Test
     void warnsOnceOfAnUnreadableFieldAndSaysWhatStopsWorking() {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        PrintStream usual = System.err;
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        try {
-            for (int time = 0; time < 2; time++) {
-                assertThat(PrivateFields.read(this, "delegatedConsumer", Consumer.class))
-                        .isSameAs(PrivateFields.UNKNOWN);
-            }
-        } finally {
-            System.setErr(usual);
+        for (int time = 0; time < 2; time++) {
+            assertThat(PrivateFields.read(this, "delegatedConsumer", Consumer.class))
+                    .isSameAs(PrivateFields.UNKNOWN);
         }
 
-        assertThat(log.toString(StandardCharsets.UTF_8))
+        assertThat(log.text())
                 .contains("WARN")
                 .containsOnlyOnce("master: routes cannot finish their running exchanges");
+    }
+
+    @Test
+    void theOwnerOfAListenerDecidesWhatStopsWorking() {
+        PrivateFields.read(new ClusteredRoutePolicy.Listener(), "this$0", Object.class);
+        assertThat(log.text())
+                .contains("ClusteredRoutePolicy may run beside the next leader")
+                .doesNotContain("master:");
+
+        PrivateFields.read(new MasterConsumer.Listener(), "this$0", Object.class);
+        assertThat(log.text()).contains("master: routes start a second after");
+    }
+
+    private interface ClusteredRoutePolicy {
+        record Listener() {}
+    }
+
+    private interface MasterConsumer {
+        record Listener() {}
     }
 }

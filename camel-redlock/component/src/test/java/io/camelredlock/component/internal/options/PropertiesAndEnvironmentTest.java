@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
+import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.jedis.WireProtocol;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -382,5 +383,20 @@ final class PropertiesAndEnvironmentTest {
         started(Map.of("camel.cluster.redlock.nodes", dead(1)));
 
         assertThat(log.text()).contains("ttl is ignored", "byte order mark", "keyPrefix is [shop: # ours]");
+    }
+
+    /** The last prefix is what a reader of Latin-1, such as Spring Boot's, makes of a no-break space in UTF-8. */
+    @ParameterizedTest
+    @ValueSource(strings = {"shop: ", " shop:", "shop:\u00A0", "\u00A0shop:", "shop:\u202F", "\u00C2\u00A0shop:"})
+    void warnsOfAnySpaceAroundThePrefixAndKeepsIt(String prefix) {
+        RedlockClusterService service = new RedlockClusterService();
+        OptionConfigurer configurer = new OptionConfigurer(new BeanOptions(RedlockClusterService.class));
+        configurer.configure(null, service, "keyPrefix", "caf\u00E9 shop:", true);
+        assertThat(log.text()).doesNotContain("keyPrefix is");
+
+        configurer.configure(null, service, "keyPrefix", prefix, true);
+
+        assertThat(log.text()).contains("keyPrefix is [", "including spaces");
+        assertThat(service.getKeyPrefix()).isEqualTo(prefix);
     }
 }

@@ -61,6 +61,19 @@ final class UnknownOptionTest {
                 .doesNotContain("resign-when-idle");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "stopConsumerFirst",
+                "camel.cluster.redlock.stop-consumer-first",
+                "CAMEL_CLUSTER_REDLOCK_STOPCONSUMERFIRST"
+            })
+    void sendsStopConsumerFirstToThePolicy(String typed) {
+        assertThat(UnknownOption.describe(typed, new BeanOptions(RedlockClusterService.class).names()))
+                .contains(typed, "Set stopConsumerFirst on the RedlockLeadershipPolicy")
+                .doesNotContain("nearest");
+    }
+
     /** The release of Camel decides which class refuses the property, so the advice is in the log or in the exception. */
     @ParameterizedTest
     @ValueSource(strings = {"camel.cluster.redlock.", "camel.component.redlock."})
