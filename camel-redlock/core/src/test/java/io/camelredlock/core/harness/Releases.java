@@ -16,25 +16,17 @@ import java.util.stream.Stream;
  */
 public final class Releases {
 
-    private static final NavigableMap<String, String> COMMITS = inOrder(Map.of(
-            "0.1.0",
-            "4c7c90f2ec1d3f654544776d93e78c4f9176e7c8",
-            "0.2.0",
-            "882efa99edbb7abbfc4b5c8528bec254e979d3da",
-            "0.3.0",
-            "fffd53b9e3fb609943737c6ce954ffb0428cc1e3",
-            "0.4.0",
-            "6f88bf561eaa05e06d0734834678df7d6f742872",
-            "0.5.0",
-            "90cb39124963508b4aac180a6dcf2563af828c6a",
-            "0.6.0",
-            "9f96015379d77d89b8d0d08182a84d60e943fa0e",
-            "0.7.0",
-            "650ab50f3070bc67310acc84603e2f338e48b07f",
-            "0.8.0",
-            "6e240a9afba5f4a6b35c74f0fadfadb262e23731",
-            "0.9.0",
-            "754047a4b91f7a04ce179e6cd70ca64b1784f508"));
+    private static final NavigableMap<String, String> COMMITS = inOrder(Map.ofEntries(
+            Map.entry("0.1.0", "4c7c90f2ec1d3f654544776d93e78c4f9176e7c8"),
+            Map.entry("0.2.0", "882efa99edbb7abbfc4b5c8528bec254e979d3da"),
+            Map.entry("0.3.0", "fffd53b9e3fb609943737c6ce954ffb0428cc1e3"),
+            Map.entry("0.4.0", "6f88bf561eaa05e06d0734834678df7d6f742872"),
+            Map.entry("0.5.0", "90cb39124963508b4aac180a6dcf2563af828c6a"),
+            Map.entry("0.6.0", "9f96015379d77d89b8d0d08182a84d60e943fa0e"),
+            Map.entry("0.7.0", "650ab50f3070bc67310acc84603e2f338e48b07f"),
+            Map.entry("0.8.0", "6e240a9afba5f4a6b35c74f0fadfadb262e23731"),
+            Map.entry("0.9.0", "754047a4b91f7a04ce179e6cd70ca64b1784f508"),
+            Map.entry("0.10.0", "50a7a0de8b21947b3f611d83071de51b5371fd11")));
 
     private Releases() {}
 
