@@ -22,6 +22,8 @@
  * <p>{@code builder().sentinel()} and {@code builder().cluster()} start replicated masters, which
  * {@link io.camelredlock.testkit.Replication} fails over.
  *
+ * <p>{@link io.camelredlock.testkit.LeaderChangeDrill} rehearses changes of leader on a route of your application.
+ *
  * <p>System properties: {@code redis.backend} = {@code embedded} (default), {@code containers} or {@code given};
  * {@code redis.nodes} = {@code host:port,host:port} uses these nodes (they must be empty and will be emptied);
  * {@code redis.image} names the image of the containers, {@code redis.binary} another program of the embedded servers,

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.testkit.internal.drill;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+
+/** Sends numbered items on a thread of its own, and compares them with those that arrive. One thread calls all its methods. */
+public final class ItemFlow implements AutoCloseable {
+
+    /** A consumer that takes a few items and then dies must not pass. */
+    private static final int PROOF_OF_FLOW = 10;
+
+    /** The user's sender. */
+    public interface Source {
+        void send(int item) throws Exception;
+    }
+
+    /** What has gone wrong since the last judgement. */
+    public record Faults(int standstills, BitSet missing, BitSet repeated) {
+
+        public Faults plus(Faults later) {
+            return new Faults(standstills + later.standstills, union(missing, later.missing), union(repeated, later.repeated));
+        }
+
+        private static BitSet union(BitSet first, BitSet second) {
+            BitSet both = (BitSet) first.clone();
+            both.or(second);
+            return both;
+        }
+    }
+
+    private final Source source;
+    private final Callable<? extends Collection<Integer>> reader;
+    private final Duration patience;
+    private final ScheduledExecutorService feeder =
+            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "drill-sender"));
+    private final AtomicInteger sent = new AtomicInteger();
+    private final BitSet arrived = new BitSet();
+    private final BitSet everMissing = new BitSet();
+    private BitSet repeated = new BitSet();
+    private Map<Integer, Integer> arrivals = Map.of();
+    private Future<?> feed = new CompletableFuture<>();
+    private int firstJudged;
+    private int judged;
+
+    public ItemFlow(Source source, Callable<? extends Collection<Integer>> reader, Duration patience) {
+        this.source = source;
+        this.reader = reader;
+        this.patience = patience;
+    }
+
+    /** Returns when the first item has arrived. Earlier ones do not count, because a first subscription may miss them. */
+    public void begin(Duration interval) throws Exception {
+        if (!reader.call().isEmpty()) {
+            throw new AssertionError("Items have arrived before any was sent. Empty the source and the target first.");
+        }
+        feed = feeder.scheduleWithFixedDelay(this::sendNext, 0, interval.toMillis(), MILLISECONDS);
+        if (!awaitItemFrom(0)) {
+            throw new AssertionError("Nothing arrived within " + patience.toMillis() + " ms, although " + sent
+                    + " items were sent. Check the sender, the route's log and the reader, or raise the patience.");
+        }
+        firstJudged = arrived.nextSetBit(0);
+        judged = firstJudged;
+    }
+
+    private void sendNext() {
+        try {
+            source.send(sent.get());
+            sent.incrementAndGet();
+        } catch (Exception refused) {
+            throw new IllegalStateException(refused);
+        }
+    }
+
+    /** Waits until items flow, and then for the earlier ones. The sender goes on meanwhile, so that batches fill. */
+    public Faults judge() throws Exception {
+        boolean flows = awaitItemFrom(sent.get() + 1) && awaitItemFrom(sent.get() + PROOF_OF_FLOW);
+        int end = Math.max(judged, flows ? arrived.length() : sent.get());
+        if (flows) {
+            awaitWhileItemsArrive(end, () -> arrived.nextClearBit(judged) >= end);
+        }
+        BitSet missing = new BitSet();
+        missing.set(judged, end);
+        missing.andNot(arrived);
+        everMissing.or(missing);
+        Faults found = new Faults(flows ? 0 : 1, missing, repeated);
+        repeated = new BitSet();
+        judged = end;
+        return found;
+    }
+
+    /** Waits until this many more items have been sent, and returns whether any of them has arrived by then. */
+    public boolean passWithinNext(int count) throws Exception {
+        int first = sent.get() + 1; // the current item may have been sent already
+        for (int next = first + 1; next <= first + count; next++) {
+            awaitSent(next);
+        }
+        read();
+        return arrived.length() > first;
+    }
+
+    private void awaitSent(int count) throws Exception {
+        if (!await(patience, () -> sent.get() >= count)) {
+            throw new AssertionError("The sender has sent nothing for " + patience.toMillis()
+                    + " ms. It must not wait for the route, and the interval must be shorter than the patience.");
+        }
+    }
+
+    /** A slow interval is no standstill, so the patience begins when the item has been sent. */
+    private boolean awaitItemFrom(int item) throws Exception {
+        for (int next = sent.get() + 1; next <= item + 1; next++) {
+            awaitSent(next);
+        }
+        return awaitWhileItemsArrive(item, () -> arrived.length() > item);
+    }
+
+    /** The patience begins anew with each item below the end, so a route may take its time over a backlog. */
+    private boolean awaitWhileItemsArrive(int end, BooleanSupplier done) throws Exception {
+        boolean progress = true;
+        while (progress && !done.getAsBoolean()) {
+            int before = arrived.get(0, end).cardinality();
+            progress = await(patience, () -> {
+                read();
+                return done.getAsBoolean() || arrived.get(0, end).cardinality() > before;
+            });
+        }
+        return progress;
+    }
+
+    /** Returns whether the condition came true within the limit. Fails as soon as the sender has failed. */
+    public boolean await(Duration limit, Callable<Boolean> condition) throws Exception {
+        long start = System.nanoTime();
+        while (!condition.call()) {
+            if (System.nanoTime() - start > limit.toNanos()) {
+                return false;
+            }
+            rest();
+        }
+        return true;
+    }
+
+    private void rest() throws InterruptedException {
+        try {
+            feed.get(50, MILLISECONDS);
+        } catch (ExecutionException failure) {
+            throw new AssertionError("The sender failed at item " + sent + ": " + failure.getMessage(), failure.getCause());
+        } catch (TimeoutException expected) {
+            // The feed ends only by a failure.
+        }
+    }
+
+    private void read() throws Exception {
+        Collection<Integer> items = reader.call();
+        if (items instanceof Set) {
+            throw new AssertionError("The reader returned a Set, which hides repetitions. Return a List.");
+        }
+        Map<Integer, Integer> now = new HashMap<>();
+        for (int item : new ArrayList<>(items)) {
+            if (item < 0 || item > sent.get()) {
+                throw new AssertionError(
+                        "Item " + item + " has arrived, but was not sent. Empty the source and the target first.");
+            }
+            arrived.set(item);
+            if (now.merge(item, 1, Integer::sum) > arrivals.getOrDefault(item, 1)) {
+                repeated.set(item);
+            }
+        }
+        if (!now.keySet().containsAll(arrivals.keySet())) {
+            throw new AssertionError("The reader no longer returns items that had arrived."
+                    + " It must return all each time, and a member's start or stop must not empty the target.");
+        }
+        arrivals = now;
+    }
+
+    public String summary() {
+        BitSet lost = (BitSet) everMissing.clone();
+        lost.andNot(arrived);
+        return "Of %d items, %d never arrived, and %d arrived too late."
+                .formatted(judged - firstJudged, lost.cardinality(), everMissing.cardinality() - lost.cardinality());
+    }
+
+    public static String describe(BitSet items) {
+        return items.cardinality() == 1
+                ? "1 (item " + items.nextSetBit(0) + ")"
+                : items.cardinality() + " (among items " + items.nextSetBit(0) + " to " + (items.length() - 1) + ")";
+    }
+
+    /** Lets the current item finish, because an interrupt would close the sender's channels. */
+    @Override
+    public void close() {
+        feeder.shutdown();
+        try {
+            if (!feeder.awaitTermination(patience.toMillis(), MILLISECONDS)) {
+                feeder.shutdownNow();
+            }
+        } catch (InterruptedException interrupted) {
+            feeder.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+    }
+}
