@@ -2,6 +2,7 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.component.internal.monitor.EngineReport;
 import io.camelredlock.component.internal.monitor.HeldLocksReport;
 import io.camelredlock.component.internal.monitor.OperatorActions;
@@ -50,14 +51,49 @@ record ContextEngines(CamelContext context) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("services", ofServices().stream().map(Snapshot::asMap).toList());
         map.put("components", components);
+        putIfAny(map, "findings", findingsIfKnown(false));
+        putIfAny(map, "acknowledged", findingsIfKnown(true));
         return map;
+    }
+
+    private static void putIfAny(Map<String, Object> map, String key, List<RouteFinding> findings) {
+        if (!findings.isEmpty()) {
+            map.put(key, findings.stream().map(ContextEngines::asMap).toList());
+        }
+    }
+
+    private static Map<String, Object> asMap(RouteFinding finding) {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("id", finding.id());
+        map.put("routeId", finding.routeId());
+        map.put("harm", finding.harm());
+        map.put("cure", finding.cure());
+        return map;
+    }
+
+    /** An overview must also answer while the context starts or stops. */
+    private List<RouteFinding> findingsIfKnown(boolean acknowledged) {
+        return RouteFindings.of(context).list(acknowledged).orElse(List.of());
+    }
+
+    List<RouteFinding> findings() {
+        return RouteFindings.of(context)
+                .list(false)
+                .orElseThrow(() -> new IllegalStateException(
+                        "The routes are checked when the context has started, but its status is " + context.getStatus()
+                                + ". Start it first. With autoStartup=false, it starts no route."));
     }
 
     String describe() {
         StringBuilder text = new StringBuilder();
         ofServices().forEach(text::append);
         ofComponents().forEach((name, snapshot) -> text.append("Component " + SafeText.line(name) + ", " + snapshot));
-        return text.isEmpty() ? "No Redlock cluster service and no component with its own engine\n" : text.toString();
+        if (text.isEmpty()) {
+            text.append("No Redlock cluster service and no component with its own engine\n");
+        }
+        findingsIfKnown(false).forEach(finding -> text.append("Finding: " + SafeText.line(finding) + "\n"));
+        findingsIfKnown(true).forEach(finding -> text.append("Acknowledged: " + SafeText.line(finding) + "\n"));
+        return text.toString();
     }
 
     /** The engine of this name, or the only one. Opens the engine of a component that has not used it yet. */

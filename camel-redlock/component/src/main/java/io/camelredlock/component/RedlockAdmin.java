@@ -10,6 +10,7 @@ import io.camelredlock.component.internal.operate.NamespaceActions;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.recipes.ScheduledJob;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -41,9 +42,25 @@ public final class RedlockAdmin {
         this.log = new OperatorActionLog(caller);
     }
 
-    /** Returns the nodes, leaders and locks of this member, for all services and components. Reads local state only. */
+    /**
+     * Returns the nodes, leaders and locks of this member, for all services and components. If routes have {@link #findings}, it
+     * lists them under {@code findings} and {@code acknowledged}. Reads local state only.
+     */
     public Map<String, Object> overview() {
         return engines.asMap();
+    }
+
+    /**
+     * Returns the ways in which the present routes can lose, repeat or hold up work, except the acknowledged ones. It needs no
+     * Redis and no running route, so a follower and a test get the leader's answer. A route that could not be checked has the
+     * finding {@code unchecked}.
+     *
+     * <p>Later releases may add findings, so a test that expects none can fail after an upgrade. The changelog lists their ids.
+     *
+     * @throws IllegalStateException if the context has not started, or has stopped
+     */
+    public List<RouteFinding> findings() {
+        return engines.findings();
     }
 
     /** Returns the id of this member, as the {@link #overview} lists it and {@link #relay} takes it. */

@@ -54,6 +54,7 @@ final class ArchitectureTest {
                     "engine",
                     "camel",
                     "outline",
+                    "findings",
                     "balance",
                     "monitor",
                     "drain",

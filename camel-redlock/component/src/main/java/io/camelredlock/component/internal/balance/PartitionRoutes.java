@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.balance;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
+import io.camelredlock.component.internal.findings.RouteFindings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -161,6 +162,7 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
 
     private void createRoute(CamelContext context, String template, String name) {
         String id = template + "-" + name;
+        RouteFindings.of(context).addPartition(id, template);
         try {
             context.addRouteFromTemplate(id, template, id + "-", null, Map.of("partition", name));
             added.add(id);

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.leader;
 
+import io.camelredlock.component.internal.findings.OurClusterService;
 import java.util.Map;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.StatefulService;
 import org.apache.camel.cluster.CamelClusterService;
 
 /** The cluster service and its options, as the classes of this package need it. */
-public interface ServiceSettings extends CamelClusterService, StatefulService, SSLContextParametersAware {
+public interface ServiceSettings
+        extends CamelClusterService, StatefulService, SSLContextParametersAware, OurClusterService {
 
     String getHealthCheckMode();
 

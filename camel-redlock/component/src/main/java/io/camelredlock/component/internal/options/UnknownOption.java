@@ -10,7 +10,7 @@ import java.util.Set;
 import org.apache.camel.util.StringHelper;
 
 /** Explains a name that is no option. It never sees the value, which may be a misplaced password. Stateless. */
-final class UnknownOption {
+public final class UnknownOption {
 
     /** Other Redis clients use these names for the options. */
     private static final Map<String, String> SYNONYMS = Map.of(
@@ -66,10 +66,18 @@ final class UnknownOption {
                 .filter(synonym -> typed.matches(synonym.getKey()) && options.contains(synonym.getValue()))
                 .map(Map.Entry::getValue)
                 .findAny()
-                .orElseGet(() -> options.stream()
-                        .filter(option -> !option.equals("camelContext"))
-                        .min(Comparator.comparingDouble(option -> difference(typed, letters(option))))
-                        .orElseThrow());
+                .orElseGet(() -> nearestOf(
+                        typed,
+                        options.stream()
+                                .filter(option -> !option.equals("camelContext"))
+                                .toList()));
+    }
+
+    /** Returns the name that differs least from the typed one. */
+    public static String nearestOf(String typed, Collection<String> names) {
+        return names.stream()
+                .min(Comparator.comparingDouble(name -> difference(letters(typed), letters(name))))
+                .orElseThrow();
     }
 
     private static String letters(String name) {

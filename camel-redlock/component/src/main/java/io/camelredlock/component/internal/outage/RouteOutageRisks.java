@@ -5,7 +5,9 @@ import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepDefinitions;
 import io.camelredlock.core.LeaseLostException;
@@ -14,7 +16,6 @@ import io.camelredlock.core.TakeoverPendingException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
@@ -35,7 +36,7 @@ import org.apache.camel.model.AggregationStrategyAwareDefinition;
  */
 record RouteOutageRisks(
         ConsumerProfile consumer,
-        List<String> warnings,
+        List<Risk> warnings,
         boolean returnsAtStop,
         boolean returnsToNextLeader,
         HoldBackLimit ofConsumer,
@@ -137,19 +138,24 @@ record RouteOutageRisks(
     }
 
     /** Says what it costs this route to hold its exchanges back. */
-    List<String> costsOfWaiting(Duration takeoverWait) {
-        List<String> costs = new ArrayList<>();
+    List<Risk> costsOfWaiting(Duration takeoverWait) {
+        List<Risk> costs = new ArrayList<>();
         if (holdsTransaction) {
-            costs.add("waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"
-                    + " its database connection, so the pool can run empty. Lock first, and then call a direct: route"
-                    + " that begins the transaction with transacted()");
+            costs.add(new Risk(
+                    FindingId.WAIT_IN_TRANSACTION,
+                    "waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"
+                            + " its database connection, so the pool can run empty",
+                    "Lock first, and then call a direct: route" + " that begins the transaction with transacted()"));
         }
         long wait = takeoverWait.toMillis();
         if (limit().time().toMillis() < wait) {
-            costs.add("can hold an exchange back for only " + limit().time().toMillis() + " ms, because of "
-                    + limit().cause()
-                    + ". After a fail-over of Redis, locks wait for " + wait + " ms, so good exchanges would fail."
-                    + " Raise that time-out to more than " + wait * 5 / 4 + " ms, or lower maxTtl and addressLag");
+            costs.add(new Risk(
+                    FindingId.SHORT_HOLD_BACK,
+                    "can hold an exchange back for only " + limit().time().toMillis() + " ms, because of "
+                            + limit().cause()
+                            + ". After a fail-over of Redis, locks wait for " + wait
+                            + " ms, so good exchanges would fail",
+                    "Raise that time-out to more than " + wait * 5 / 4 + " ms, or lower maxTtl and addressLag"));
         }
         return costs;
     }
@@ -162,28 +168,27 @@ record RouteOutageRisks(
         return returnsToNextLeader || !holdingComponents.isEmpty();
     }
 
-    private static List<String> warnings(
+    private static List<Risk> warnings(
             ConsumerProfile source,
             boolean isLed,
             boolean failsWhilePaused,
             List<SwallowingHandlers.Catcher> ofLease,
             List<SwallowingHandlers.Catcher> ofTerm) {
-        String durable = "its queue forgets the message. Consume from a broker, such as jms: with transacted=true";
-        if (source.has(Trait.IN_MEMORY) && isLed) {
-            return List.of(durable); // camel-master stops the error handlers too
-        }
         if (source.has(Trait.IN_MEMORY)) {
-            return ofLease.stream().anyMatch(SwallowingHandlers.Catcher::isMeant)
+            String cure = "Consume from a broker, such as jms: with transacted=true";
+            if (!isLed) { // camel-master stops the error handlers too
+                cure +=
+                        ", or let onException(RedlockException.class).handled(true) send it again with a ProducerTemplate";
+            }
+            return !isLed && ofLease.stream().anyMatch(SwallowingHandlers.Catcher::isMeant)
                     ? List.of()
-                    : List.of(
-                            durable
-                                    + ", or let onException(RedlockException.class).handled(true) send it again with a ProducerTemplate");
+                    : List.of(new Risk(FindingId.QUEUE_IN_MEMORY, "its queue forgets the message", cure));
         }
-        Stream<String> ofHandlers = Stream.concat(ofLease.stream(), ofTerm.stream())
+        Stream<Risk> ofHandlers = Stream.concat(ofLease.stream(), ofTerm.stream())
                 .filter(catcher -> !catcher.isMeant())
-                .map(SwallowingHandlers.Catcher::advice);
-        Optional<String> ofConsumer =
-                source.loss().or(() -> source.lossWhilePaused().filter(loss -> failsWhilePaused));
-        return Stream.concat(ofConsumer.stream(), ofHandlers).distinct().toList();
+                .map(SwallowingHandlers.Catcher::risk);
+        Stream<Risk> ofConsumer = Stream.concat(
+                source.losses().stream(), source.lossWhilePaused().filter(loss -> failsWhilePaused).stream());
+        return Stream.concat(ofConsumer, ofHandlers).distinct().toList();
     }
 }

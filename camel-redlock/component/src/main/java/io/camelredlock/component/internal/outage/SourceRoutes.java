@@ -2,14 +2,21 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.internal.camel.RouteStopState;
+import io.camelredlock.component.internal.findings.Check;
+import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.core.Redlock;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
@@ -23,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class SourceRoutes extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceRoutes.class);
+    private static final String UNEXAMINED =
+            "Route '{}' could not be examined, so an outage of Redis may fail its exchanges";
 
     private final RouteOutlines outlines;
     private final Map<String, SourceRoute> byId = new ConcurrentHashMap<>();
@@ -35,15 +44,17 @@ public final class SourceRoutes extends LifecycleStrategySupport {
     /** Returns the one instance of the context, which knows the routes that start after the first call. */
     public static SourceRoutes of(CamelContext context) {
         SourceRoutes known = context.getCamelContextExtension().getContextPlugin(SourceRoutes.class);
-        return known != null ? known : addTo(context, RouteOutlines.of(context));
+        return known != null ? known : addTo(context, RouteOutlines.of(context), RouteFindings.of(context));
     }
 
-    private static synchronized SourceRoutes addTo(CamelContext context, RouteOutlines outlines) {
+    private static synchronized SourceRoutes addTo(
+            CamelContext context, RouteOutlines outlines, RouteFindings findings) {
         SourceRoutes known = context.getCamelContextExtension().getContextPlugin(SourceRoutes.class);
         if (known == null) {
             known = new SourceRoutes(outlines);
             context.getCamelContextExtension().addContextPlugin(SourceRoutes.class, known);
             context.addLifecycleStrategy(known);
+            findings.add(new Check(LOG, UNEXAMINED, known::risksOf));
         }
         return known;
     }
@@ -74,43 +85,48 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         Route route = outline.route();
         try {
             ConsumerProfile source = ConsumerTable.profileOf(route.getEndpoint());
-            if (!source.has(Trait.CAN_WAIT) && source.loss().isEmpty()) {
-                return;
-            }
-            boolean isLed = RouteLeadership.governs(route);
-            RouteOutageRisks outlook = RouteOutageRisks.of(outline, source, isLed);
-            String cause = isLed ? "its leadership has ended" : "it has lost its lease or got none in time";
-            for (String warning : outlook.warnings()) {
-                LOG.warn(
-                        "Route '{}' can lose messages: a good exchange fails if {}, and {}",
-                        route.getRouteId(),
-                        cause,
-                        warning);
-            }
             if (source.has(Trait.CAN_WAIT)) {
-                SourceRoute examined = new SourceRoute(route, outlook);
+                SourceRoute examined =
+                        new SourceRoute(route, RouteOutageRisks.of(outline, source, RouteLeadership.governs(route)));
                 byId.put(route.getRouteId(), examined);
-                outlook.holdingComponents().forEach(component -> prepare(outline, examined, component));
+                enginesHolding(route, examined.outlook).forEach(engine -> examined.origins.use(engine.ticker()));
             }
         } catch (RuntimeException | LinkageError unreadable) {
-            LOG.warn(
-                    "Route '{}' could not be examined, so an outage of Redis may fail its exchanges",
-                    route.getRouteId(),
-                    unreadable);
+            LOG.warn(UNEXAMINED, route.getRouteId(), unreadable);
         }
     }
 
-    /** Gives a route that has a time-out its clock, and warns of what holding back would cost it. */
-    private void prepare(RouteOutline outline, SourceRoute examined, String component) {
-        RouteOutageRisks outlook = examined.outlook;
+    /** Says how the route can lose a good item, and what holding back would cost it. */
+    private List<Risk> risksOf(RouteOutline outline) {
+        Route route = outline.route();
+        ConsumerProfile source = ConsumerTable.profileOf(route.getEndpoint());
+        if (!source.has(Trait.CAN_WAIT) && source.losses().isEmpty()) {
+            return List.of();
+        }
+        boolean isLed = RouteLeadership.governs(route);
+        RouteOutageRisks outlook = RouteOutageRisks.of(outline, source, isLed);
+        String cause = isLed ? "its leadership has ended" : "it has lost its lease or got none in time";
+        List<Risk> risks = new ArrayList<>();
+        outlook.warnings()
+                .forEach(loss ->
+                        risks.add(loss.after("can lose messages: a good exchange fails if " + cause + ", and ")));
+        if (source.has(Trait.CAN_WAIT)) {
+            enginesHolding(route, outlook)
+                    .forEach(engine -> risks.addAll(outlook.costsOfWaiting(engine.failoverWait())));
+        }
+        return risks;
+    }
+
+    /** Returns the engines that may hold back a route which has a time-out or a transaction. It needs their clock. */
+    private Stream<Redlock> enginesHolding(Route route, RouteOutageRisks outlook) {
         if (outlook.limit().equals(HoldBackLimit.HOUR) && !outlook.holdsTransaction()) {
-            return;
+            return Stream.empty();
         }
-        HoldBack holdBack = byComponent.get(outline.route().getCamelContext().getComponent(component));
-        if (holdBack != null && holdBack.isWanted()) {
-            examined.origins.use(holdBack.redlock().ticker());
-            outline.warn(LOG, outlook.costsOfWaiting(holdBack.redlock().failoverWait()));
-        }
+        return outlook.holdingComponents().stream()
+                .flatMap(name -> Stream.ofNullable(
+                        byComponent.get(route.getCamelContext().getComponent(name))))
+                .filter(HoldBack::isWanted)
+                .map(HoldBack::redlock);
     }
 
     @Override

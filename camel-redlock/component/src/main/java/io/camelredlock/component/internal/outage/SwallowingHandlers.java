@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
+import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.StepDefinitions;
 import java.util.Collections;
 import java.util.List;
@@ -16,14 +18,14 @@ import org.apache.camel.model.OnExceptionDefinition;
 record SwallowingHandlers(List<OutlineStep> steps) {
 
     private static final String OURS = "(RedlockException.class, LeadershipLostException.class)";
-    private static final String PASS_ON = ". Add onException" + OURS + ".handled(false) with a step, such as a log";
+    private static final String PASS_ON = "Add onException" + OURS + ".handled(false) with a step, such as a log";
 
     /**
      * A handler that ends a failure.
      *
      * @param isMeant whether it names one of our exceptions, so that its author knows what it gets
      */
-    record Catcher(boolean isMeant, String advice) {}
+    record Catcher(boolean isMeant, Risk risk) {}
 
     /**
      * Returns the handlers that end this failure.
@@ -50,7 +52,10 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                     return catcher(
                             step,
                             type.get(),
-                            "its doCatch takes the item. Put doCatch" + OURS + ".rollback() before it");
+                            new Risk(
+                                    FindingId.DO_CATCH_TAKES_ITEM,
+                                    "its doCatch takes the item",
+                                    "Put doCatch" + OURS + ".rollback() before it"));
                 }
             }
         }
@@ -63,7 +68,9 @@ record SwallowingHandlers(List<OutlineStep> steps) {
      */
     private static Optional<Catcher> ofRoute(OutlineStep route, Class<?> failure) {
         Optional<Catcher> deadLetters = route.children.stream().anyMatch(OutlineStep::isDeadLetterChannel)
-                ? Optional.of(new Catcher(false, "its dead letter channel takes the item" + PASS_ON))
+                ? Optional.of(new Catcher(
+                        false,
+                        new Risk(FindingId.DEAD_LETTER_TAKES_ITEM, "its dead letter channel takes the item", PASS_ON)))
                 : Optional.empty();
         for (String type : typesOf(failure).toList()) {
             for (OutlineStep step : route.children) {
@@ -71,7 +78,13 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                         && clause.getOnWhen() == null
                         && clause.getExceptions().contains(type)) {
                     return ends(clause, deadLetters.isPresent())
-                            ? catcher(step, type, "its onException for " + type + " takes the item" + PASS_ON)
+                            ? catcher(
+                                    step,
+                                    type,
+                                    new Risk(
+                                            FindingId.ON_EXCEPTION_TAKES_ITEM,
+                                            "its onException for " + type + " takes the item",
+                                            PASS_ON))
                             : deadLetters.filter(channel -> step.children.isEmpty());
                 }
             }
@@ -102,9 +115,9 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                         .isEmpty();
     }
 
-    private static Optional<Catcher> catcher(OutlineStep clause, String type, String advice) {
+    private static Optional<Catcher> catcher(OutlineStep clause, String type, Risk risk) {
         boolean failsAgain = clause.children.stream().anyMatch(step -> step.is("rollback", "throwException"));
-        return failsAgain ? Optional.empty() : Optional.of(new Catcher(type.startsWith("io.camelredlock."), advice));
+        return failsAgain ? Optional.empty() : Optional.of(new Catcher(type.startsWith("io.camelredlock."), risk));
     }
 
     private static Stream<String> typesOf(Class<?> failure) {

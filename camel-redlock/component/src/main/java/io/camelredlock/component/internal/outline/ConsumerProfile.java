@@ -2,18 +2,19 @@
 package io.camelredlock.component.internal.outline;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * What a consumer does with its items, given its options. {@link ConsumerTable} has a row for each kind.
  *
- * @param loss how it loses the item of a failed exchange, with the workaround
+ * @param losses the ways in which it loses the item of a failed exchange
  * @param lossWhilePaused the same, if a former leader can avoid it, as by finishing its item while Camel has paused the consumer
  * @param deadline empty if the consumer extends it, or if a failed item would not come back
  */
 public record ConsumerProfile(
-        Set<Trait> traits, Optional<String> loss, Optional<String> lossWhilePaused, Optional<Deadline> deadline) {
+        Set<Trait> traits, List<Risk> losses, Optional<Risk> lossWhilePaused, Optional<Deadline> deadline) {
 
     /**
      * What a consumer may do with its items. One that {@link ConsumerTable} does not know has none of these traits,

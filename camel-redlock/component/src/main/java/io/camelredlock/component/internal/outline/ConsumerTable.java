@@ -18,6 +18,7 @@ import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Deadline;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,7 @@ public final class ConsumerTable {
     public static boolean givesUpMessages(Endpoint endpoint) {
         return EndpointInspector.kindsOf(endpoint).stream().anyMatch(QUEUES::contains)
                 || (EndpointInspector.isOf(endpoint, "kafka")
-                        && profileOf(endpoint).loss().isPresent());
+                        && !profileOf(endpoint).losses().isEmpty());
     }
 
     /** Whether the consumer is known to finish its work at a stop. Behind {@code master:} it cannot be asked before its term. */
@@ -134,7 +135,9 @@ public final class ConsumerTable {
         row.add(CAN_WAIT).addIf(!endsWithConsumer || isDurable || row.has("durableSubscriptionName"), REDELIVERS);
         row.losesIf(
                 !row.is("transacted", true) && (!acknowledgesLate || row.is("asyncConsumer", true)),
-                "acknowledges the message. Set transacted=true on the consumer");
+                FindingId.EARLY_ACKNOWLEDGEMENT,
+                "acknowledges the message",
+                "Set transacted=true on the consumer");
     }
 
     /**
@@ -166,11 +169,14 @@ public final class ConsumerTable {
         boolean commits = !row.is("autoCommitEnable", false);
         row.losesIf(
                 !row.is("breakOnFirstError", true),
-                "skips the record. Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : "")
-                        + " on the consumer");
+                FindingId.KAFKA_SKIPS_RECORD,
+                "skips the record",
+                "Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : "") + " on the consumer");
         if (commits) {
-            row.lossWhilePaused = "its consumer commits past the record while Camel stops the route. Set " + OWN_COMMITS
-                    + " on the consumer";
+            row.lossWhilePaused = new Risk(
+                    FindingId.KAFKA_COMMITS_AT_STOP,
+                    "its consumer commits past the record while Camel stops the route",
+                    "Set " + OWN_COMMITS + " on the consumer");
         }
     }
 
@@ -180,45 +186,65 @@ public final class ConsumerTable {
         boolean commits = !row.is("autoCommitEnable", false) && (!isManual || row.has("kafkaManualCommitFactory"));
         String remedy = "Set breakOnFirstError=true&" + (isManual ? "autoCommitEnable=false" : OWN_COMMITS)
                 + " on the consumer" + (isManual ? "" : LAST_STEP);
-        row.losesIf(commits, "commits the failed batch. " + remedy);
-        row.losesIf(!row.is("breakOnFirstError", true), "skips the batch. " + remedy);
+        row.losesIf(
+                commits || !row.is("breakOnFirstError", true),
+                FindingId.KAFKA_LOSES_BATCH,
+                commits ? "commits the failed batch" : "skips the batch",
+                remedy);
         if (CamelVersionCheck.isBefore(row.camelVersion, "4.15")) {
-            row.lossWhilePaused =
-                    "its consumer skips the batch, because Camel 4.14 ignores breakOnFirstError for batches. Upgrade Camel, or remove batching";
+            row.lossWhilePaused = new Risk(
+                    FindingId.KAFKA_BATCH_ON_OLD_CAMEL,
+                    "its consumer skips the batch, because Camel 4.14 ignores breakOnFirstError for batches",
+                    "Upgrade Camel, or remove batching");
         }
     }
 
     private static void file(Row row) {
         boolean sorts = row.has("sortBy") || row.has("sorter") || (row.has("preSort") && !row.is("preSort", false));
         row.add(CAN_WAIT, REDELIVERS).addIf(sorts && !row.is("synchronous", true), SORTS);
-        row.losesIf(row.has("moveFailed"), "parks the file. Remove moveFailed" + BAD_INPUT);
-        row.losesIf(row.has("preMove"), "does not find the file again. Remove preMove");
+        row.losesIf(row.has("moveFailed"), FindingId.MOVE_FAILED, "parks the file", "Remove moveFailed" + BAD_INPUT);
+        row.losesIf(row.has("preMove"), FindingId.PRE_MOVE, "does not find the file again", "Remove preMove");
         row.losesIf(
                 String.valueOf(row.get("readLock")).startsWith("idempotent")
                         && row.is("readLockRemoveOnRollback", false)
                         && !(row.get("idempotentRepository")
                                 instanceof FeatureMarkers.Keys), // ours frees it after a loss
-                "counts the file as done. Remove readLockRemoveOnRollback=false" + BAD_INPUT);
+                FindingId.READ_LOCK_KEPT,
+                "counts the file as done",
+                "Remove readLockRemoveOnRollback=false" + BAD_INPUT);
     }
 
     private static void sql(Row row) {
         boolean goesOn = !row.is("transacted", true);
         row.add(CAN_WAIT, REDELIVERS);
-        row.losesIf(goesOn && row.has("onConsumeFailed"), "marks the row. Remove onConsumeFailed" + BAD_INPUT);
+        row.losesIf(
+                goesOn && row.has("onConsumeFailed"),
+                FindingId.SQL_CONSUME_FAILED,
+                "marks the row",
+                "Remove onConsumeFailed" + BAD_INPUT);
         row.losesIf(
                 goesOn && row.has("onConsumeBatchComplete") && !row.has("onConsume"),
-                "still runs onConsumeBatchComplete. Mark each row with onConsume instead");
+                FindingId.SQL_BATCH_COMPLETE,
+                "still runs onConsumeBatchComplete",
+                "Mark each row with onConsume instead");
     }
 
     private static void myBatis(Row row) {
-        row.add(CAN_WAIT).losesIf(row.has("onConsume"), "still runs onConsume. Mark the row in the last step instead");
+        row.add(CAN_WAIT)
+                .losesIf(
+                        row.has("onConsume"),
+                        FindingId.MYBATIS_ON_CONSUME,
+                        "still runs onConsume",
+                        "Mark the row in the last step instead");
     }
 
     private static void mail(Row row) {
         row.add(CAN_WAIT, REDELIVERS)
                 .losesIf(
                         row.is("peek", false) && !row.is("unseen", false),
-                        "has marked the mail as seen. Remove peek=false");
+                        FindingId.MAIL_WITHOUT_PEEK,
+                        "has marked the mail as seen",
+                        "Remove peek=false");
     }
 
     /**
@@ -241,11 +267,14 @@ public final class ConsumerTable {
         row.add(CAN_WAIT);
         row.losesIf(
                 row.is("acknowledgeMode", "NONE") || row.is("asyncConsumer", true),
-                "acknowledges the message. Remove acknowledgeMode and asyncConsumer");
+                FindingId.EARLY_ACKNOWLEDGEMENT,
+                "acknowledges the message",
+                "Remove acknowledgeMode and asyncConsumer");
         row.losesIf(
                 !row.has("retry"),
-                "gives the message up after maximumRetryAttempts. Set retry to an interceptor with an ImmediateRequeueMessageRecoverer"
-                        + BAD_INPUT);
+                FindingId.RABBITMQ_GIVES_UP,
+                "gives the message up after maximumRetryAttempts",
+                "Set retry to an interceptor with an ImmediateRequeueMessageRecoverer" + BAD_INPUT);
     }
 
     /**
@@ -259,8 +288,16 @@ public final class ConsumerTable {
         if (millis >= 60_000 && !row.has("processorClient")) {
             row.deadline = new Deadline(Duration.ofMillis(millis), "Service Bus's maxAutoLockRenewDuration");
         }
-        row.losesIf(deletes, "has deleted the message. Set serviceBusReceiveMode=PEEK_LOCK");
-        row.losesIf(row.is("enableDeadLettering", true), "parks the message. Remove enableDeadLettering" + BAD_INPUT);
+        row.losesIf(
+                deletes,
+                FindingId.EARLY_ACKNOWLEDGEMENT,
+                "has deleted the message",
+                "Set serviceBusReceiveMode=PEEK_LOCK");
+        row.losesIf(
+                row.is("enableDeadLettering", true),
+                FindingId.SERVICE_BUS_DEAD_LETTER,
+                "parks the message",
+                "Remove enableDeadLettering" + BAD_INPUT);
     }
 
     /**
@@ -280,7 +317,11 @@ public final class ConsumerTable {
     private static void pulsar(Row row) {
         long millis = number(row.get("ackTimeoutMillis"), 0);
         row.add(CAN_WAIT).addIf(millis > 0, RECEIVES_COPIES);
-        row.losesIf(row.uri.contains("non-persistent:"), "does not get the message again. Use a persistent topic");
+        row.losesIf(
+                row.uri.contains("non-persistent:"),
+                FindingId.PULSAR_NON_PERSISTENT,
+                "does not get the message again",
+                "Use a persistent topic");
         if (millis > 0 && !row.has("maxRedeliverCount")) {
             row.deadline = new Deadline(Duration.ofMillis(millis), "Pulsar's ackTimeoutMillis");
         }
@@ -289,7 +330,9 @@ public final class ConsumerTable {
     private static void mqtt(Row row, String clean) {
         row.losesIf(
                 !row.is("manualAcksEnabled", true) || !row.is(clean, false) || row.is("qos", 0),
-                "does not get the message again. Forward it to a queue, such as jms: with transacted=true, and do the work there");
+                FindingId.MQTT_NO_REDELIVERY,
+                "does not get the message again",
+                "Forward it to a queue, such as jms: with transacted=true, and do the work there");
     }
 
     /** Returns the value if it is a positive number, and a duration in milliseconds. */
@@ -305,8 +348,8 @@ public final class ConsumerTable {
         private final String camelVersion;
         private final Function<String, @Nullable Object> options;
         private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
-        private @Nullable String loss;
-        private @Nullable String lossWhilePaused;
+        private final List<Risk> losses = new ArrayList<>();
+        private @Nullable Risk lossWhilePaused;
         private @Nullable Deadline deadline;
 
         Row(String uri, String camelVersion, Function<String, @Nullable Object> options) {
@@ -316,12 +359,12 @@ public final class ConsumerTable {
         }
 
         ConsumerProfile profile() {
-            if (loss != null) {
+            if (!losses.isEmpty()) {
                 traits.remove(REDELIVERS);
-                return new ConsumerProfile(traits, Optional.of(loss), Optional.empty(), Optional.empty());
+                return new ConsumerProfile(traits, List.copyOf(losses), Optional.empty(), Optional.empty());
             }
             return new ConsumerProfile(
-                    traits, Optional.empty(), Optional.ofNullable(lossWhilePaused), Optional.ofNullable(deadline));
+                    traits, List.of(), Optional.ofNullable(lossWhilePaused), Optional.ofNullable(deadline));
         }
 
         private Row add(Trait... more) {
@@ -333,9 +376,9 @@ public final class ConsumerTable {
             return applies ? add(trait) : this;
         }
 
-        private void losesIf(boolean applies, String how) {
-            if (applies && loss == null) {
-                loss = "its consumer " + how;
+        private void losesIf(boolean applies, FindingId id, String how, String cure) {
+            if (applies) {
+                losses.add(new Risk(id, "its consumer " + how, cure));
             }
         }
 

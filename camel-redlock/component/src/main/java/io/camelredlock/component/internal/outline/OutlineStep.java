@@ -89,7 +89,7 @@ public final class OutlineStep {
     }
 
     /** Whether the lease of this step ends with the steps inside it, and not with the exchange. */
-    boolean endsLeaseWithBlock() {
+    public boolean endsLeaseWithBlock() {
         return bean instanceof FeatureMarkers.Block
                 || (bean instanceof FeatureMarkers.Keys keys && keys.isMarkAfterBlock());
     }
@@ -117,7 +117,7 @@ public final class OutlineStep {
     }
 
     /** Whether its consumer's thread waits in this step, even if a step inside it continues on another. */
-    boolean keepsThread() {
+    public boolean keepsThread() {
         return StepDefinitions.isTransaction(definition, bean)
                 || (definition instanceof SplitDefinition split && Boolean.parseBoolean(split.getSynchronous()))
                 || (definition instanceof MulticastDefinition multicast

@@ -5,20 +5,14 @@ import io.camelredlock.component.internal.camel.EndpointInspector;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.camel.Route;
-import org.slf4j.Logger;
 
 /**
- * A route and its steps. Every warning at the start is a function of this.
+ * A route and its steps. Every finding is a function of this.
  *
  * @param root the route itself as a step
  * @param mayTakeLeases false if no step of the context takes one, so that there is no need to follow calls
  */
 public record RouteOutline(Route route, OutlineStep root, boolean mayTakeLeases) {
-
-    /** Logs the warnings for this route. Each continues a sentence whose subject is the route. */
-    public void warn(Logger log, List<String> warnings) {
-        warnings.forEach(warning -> log.warn("Route '{}' {}", route.getRouteId(), warning));
-    }
 
     /** Returns the steps that take a lock or a permit, also those of called routes and of copies of the exchange. */
     public List<OutlineStep> locks() {
@@ -41,7 +35,7 @@ public record RouteOutline(Route route, OutlineStep root, boolean mayTakeLeases)
     }
 
     /** Returns the steps at which an exchange may have a lease that stays held unless Camel completes that exchange. */
-    List<OutlineStep> awaitingCompletion() {
+    public List<OutlineStep> awaitingCompletion() {
         return takesLeases() ? flow().awaitingCompletion() : List.of();
     }
 

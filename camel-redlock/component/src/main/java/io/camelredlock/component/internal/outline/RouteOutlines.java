@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class RouteOutlines extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(RouteOutlines.class);
-    private static final String UNREADABLE =
+    public static final String UNREADABLE =
             "Route '{}' could not be read, so the start cannot check its locks, ticks and keys";
 
     private final CamelContext context;
@@ -42,7 +42,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
     private final Map<String, Set<KnownRoute>> byAddress = new ConcurrentHashMap<>();
     private final Queue<KnownRoute> unread = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean followsModel = new AtomicBoolean();
-    private final PooledExchangesWarning pooling = new PooledExchangesWarning();
+    private final RouteLinks links = new RouteLinks();
     private volatile boolean hasLeases;
 
     private RouteOutlines(CamelContext context) {
@@ -92,8 +92,12 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 .map(root -> new RouteOutline(route, root, hasLeases));
     }
 
+    public RouteLinks links() {
+        return links;
+    }
+
     /** Empty unless the step stands for a whole route that Camel has created. */
-    Optional<Route> routeOf(OutlineStep step) {
+    public Optional<Route> routeOf(OutlineStep step) {
         return step.definition instanceof RouteDefinition whole
                 ? Optional.ofNullable(byDefinition.get(whole)).map(entry -> entry.route)
                 : Optional.empty();
@@ -146,15 +150,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
         for (KnownRoute next = unread.poll(); next != null; next = unread.poll()) {
             next.read();
         }
-        for (Route route : added) {
-            Optional.ofNullable(byRoute.get(route)).ifPresent(KnownRoute::read);
-            try {
-                find(route).ifPresent(outline -> outline.warn(LOG, StartWarnings.of(outline)));
-                find(route).ifPresent(pooling::check);
-            } catch (RuntimeException | LinkageError unreadable) {
-                LOG.warn(UNREADABLE, route.getRouteId(), unreadable);
-            }
-        }
+        added.forEach(route -> Optional.ofNullable(byRoute.get(route)).ifPresent(KnownRoute::read));
     }
 
     @Override
@@ -187,8 +183,11 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 root = read;
                 Optional.ofNullable(created).ifPresent(reader.flagsOf(definition, read)::attachTo);
                 moveTo(StepUris.addressOf(context, reader.sourceOf(definition, created)));
-                if (read.nested().anyMatch(step -> step.takesLease() || PlainAdoptWarning.mayRefuse(context, step))) {
+                if (read.nested().anyMatch(step -> step.takesLease() || StepUris.mayRefuse(context, step))) {
                     hasLeases = true;
+                }
+                if (created != null && hasSteps) {
+                    links.add(created, read);
                 }
             } catch (RuntimeException | LinkageError unreadable) {
                 if (hasSteps) { // Camel itself reports what is wrong with a definition
@@ -214,6 +213,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
             unread.remove(this);
             byDefinition.remove(definition);
             Optional.ofNullable(route).ifPresent(byRoute::remove);
+            Optional.ofNullable(route).ifPresent(links::remove);
             moveTo("");
         }
     }

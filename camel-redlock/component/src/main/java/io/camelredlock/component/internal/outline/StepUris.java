@@ -59,12 +59,16 @@ public final class StepUris {
         return operation == RedlockOperation.release || operation == RedlockOperation.handover;
     }
 
-    static boolean isTick(CamelContext context, OutlineStep.Target target) {
+    public static boolean isTick(CamelContext context, OutlineStep.Target target) {
         return isOurs(context, target) && operationOf(context, parsedOptionsOf(target)) == RedlockOperation.oncePerTick;
     }
 
-    /** Whether the step is a plain adopt that throws its refusal. */
-    static boolean adoptsOrFails(CamelContext context, OutlineStep.Target target) {
+    /** Whether the step is a plain adopt, which fails if its string has been used or has expired. */
+    public static boolean mayRefuse(CamelContext context, OutlineStep step) {
+        return step.targets.stream().anyMatch(target -> adoptsOrFails(context, target));
+    }
+
+    private static boolean adoptsOrFails(CamelContext context, OutlineStep.Target target) {
         Map<String, Object> options = isOurs(context, target) ? parsedOptionsOf(target) : Map.of();
         return operationOf(context, options) == RedlockOperation.adopt
                 && !String.valueOf(options.get("failIfNotAcquired")).equalsIgnoreCase("false");

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.repository;
 
+import io.camelredlock.component.internal.findings.Check;
+import io.camelredlock.component.internal.findings.RouteFindings;
+import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
 import io.camelredlock.component.internal.steps.StepErrorGuard;
 import java.lang.ref.WeakReference;
@@ -11,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the routes and endpoints of one context for all its repositories: it checks each route before its consumer starts,
+ * Follows the routes and endpoints of one context for all its repositories: it refuses a route that cannot work when its consumer starts,
  * and lets go of a repository whose routes have been removed. Thread-safe.
  *
  * <p>Camel's own calls cannot tell when a repository is no longer needed. It shuts a shared repository down with the first
@@ -38,7 +44,6 @@ import org.slf4j.LoggerFactory;
 public final class RepositoryLifecycle extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepositoryLifecycle.class);
-    private static final Logger RULES_LOG = LoggerFactory.getLogger(RepositoryRouteCheck.class);
 
     private final CamelContext context;
     private final RouteOutlines outlines;
@@ -68,6 +73,7 @@ public final class RepositoryLifecycle extends LifecycleStrategySupport {
         }
         RepositoryLifecycle created = new RepositoryLifecycle(context);
         context.addLifecycleStrategy(created);
+        RouteFindings.of(context).add(Check.of(RepositoryRouteCheck.class, created::risksOf));
         context.getCamelContextExtension().registerEndpointCallback((uri, endpoint) -> {
             created.serve(endpoint, false);
             return endpoint;
@@ -136,16 +142,32 @@ public final class RepositoryLifecycle extends LifecycleStrategySupport {
         }
     }
 
+    private List<Risk> risksOf(RouteOutline outline) {
+        Set<RepositoryBinding> concerned = usedBy(outline.route());
+        concerned.addAll(usedBy(RepositoryRouteCheck.stepsBeforeUnseenCommit(outline)));
+        return concerned.stream()
+                .flatMap(ours -> RepositoryRouteCheck.check(ours.bean, ours.maxHold.getAsLong(), outline).stream())
+                .toList();
+    }
+
+    private Optional<Risk> refusalOf(Route route) {
+        try {
+            return outlines.find(route).stream()
+                    .flatMap(outline -> risksOf(outline).stream())
+                    .filter(risk -> risk.id() == FindingId.REPOSITORY_REFUSED)
+                    .findFirst();
+        } catch (RuntimeException | LinkageError unreadable) {
+            return Optional.empty(); // RouteFindings meets the same failure, and reports it
+        }
+    }
+
     @Override
     public void onServiceAdd(CamelContext camel, Service service, @Nullable Route route) {
         if (!(service instanceof Consumer) || route == null) {
             return;
         }
-        outlines.find(route).ifPresent(outline -> {
-            Set<RepositoryBinding> concerned = usedBy(route);
-            concerned.addAll(usedBy(RepositoryRouteCheck.stepsBeforeUnseenCommit(outline)));
-            concerned.forEach(ours ->
-                    outline.warn(RULES_LOG, RepositoryRouteCheck.check(ours.bean, ours.maxHold.getAsLong(), outline)));
+        refusalOf(route).ifPresent(refusal -> {
+            throw new IllegalArgumentException("Route '" + route.getRouteId() + "' " + refusal);
         });
         if (!usedBy(route.getEndpoint()).isEmpty()) {
             serve(route.getEndpoint(), true);

@@ -7,7 +7,9 @@ import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import java.util.ArrayList;
@@ -20,14 +22,13 @@ import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.util.StringHelper;
 
 /** Refuses a route that cannot work with the repository, and warns of one that may skip or repeat work. */
-record RepositoryRouteCheck(
-        IdempotentRepository repository, long maxHold, RouteOutline outline, List<String> warnings) {
+record RepositoryRouteCheck(IdempotentRepository repository, long maxHold, RouteOutline outline, List<Risk> warnings) {
 
     private static final String[] COPYING = {"split", "multicast", "recipientList", "enrich"};
     private static final String NEW_KEY = ". Finished files that are still in the folder run again under the new key";
 
-    /** Returns the warnings. Throws {@link IllegalArgumentException} if the route cannot work. */
-    static List<String> check(IdempotentRepository repository, long maxHold, RouteOutline outline) {
+    /** Returns the risks. If the route cannot work, {@code repository-refused} says why. */
+    static List<Risk> check(IdempotentRepository repository, long maxHold, RouteOutline outline) {
         RepositoryRouteCheck rules = new RepositoryRouteCheck(repository, maxHold, outline, new ArrayList<>());
         FolderOptions.of(outline.route().getEndpoint()).ifPresent(rules::checkFolder);
         rules.checkSteps();
@@ -41,15 +42,19 @@ record RepositoryRouteCheck(
                         .anyMatch(step -> repository.equals(step.bean)
                                 && step.processor instanceof IdempotentConsumer once
                                 && !once.isEager()),
-                "with eager=false, duplicates that arrive at the same time all run. Remove that option");
+                FindingId.KEY_NOT_EAGER,
+                "with eager=false, duplicates that arrive at the same time all run",
+                "Remove that option");
         warnIf(
                 stepsBeforeUnseenCommit(outline)
                         .filter(step -> repository.equals(step.bean))
                         .flatMap(RepositoryRouteCheck::inTransactionOf)
                         .flatMap(step -> step.targets.stream())
                         .anyMatch(this::isOwnBroker),
+                FindingId.KEY_BEFORE_COMMIT,
                 "it sends to the broker of its transacted consumer inside idempotentConsumer. If that transaction"
-                        + " rolls back after a key is marked, the sent message is lost. Give the consumer a"
+                        + " rolls back after a key is marked, the sent message is lost",
+                "Give the consumer a"
                         + " transactionManager with transactionSynchronization=SYNCHRONIZATION_ALWAYS, or send through"
                         + " a component with a connection factory of its own");
     }
@@ -86,7 +91,8 @@ record RepositoryRouteCheck(
         boolean leasesOnly = folder.is("inProgressRepository", repository);
         refuseIf(
                 marks && leasesOnly,
-                "as both idempotentRepository and inProgressRepository, it would find each file in progress. Set only one of them");
+                "as both idempotentRepository and inProgressRepository, it would find each file in progress",
+                "Set only one of them");
         if (marks) {
             checkIdempotent(folder);
         } else if (leasesOnly) {
@@ -96,16 +102,22 @@ record RepositoryRouteCheck(
         }
         warnIf(
                 folder.get("preMove") != null,
-                "with preMove, no member finds a file again after a crash. Remove that option");
+                FindingId.PRE_MOVE_WITH_REPOSITORY,
+                "with preMove, no member finds a file again after a crash",
+                "Remove that option");
         warnIf(
                 (leasesOnly || folder.isIdempotent())
                         && !RouteNamespaces.stopsWithLeadership(outline.route()) // a leader is meant to take all
                         && (folder.is("maxMessagesPerPoll", 0) || folder.is("eagerMaxMessagesPerPoll", false)),
-                "one member takes all files of a listing. Set maxMessagesPerPoll=5, and leave eagerMaxMessagesPerPoll on");
+                FindingId.ONE_MEMBER_TAKES_ALL,
+                "one member takes all files of a listing",
+                "Set maxMessagesPerPoll=5, and leave eagerMaxMessagesPerPoll on");
         warnIf(
                 !folder.isLocal() && (folder.get("move") != null || folder.is("delete", true)) && endsBehindSeda(),
+                FindingId.REMOTE_MOVE_BEHIND_QUEUE,
                 "behind seda:, Camel moves or deletes a remote file over the connection that its consumer is using. If that"
-                        + " fails, the file runs again. Set waitForTaskToComplete=Always on the seda: step");
+                        + " fails, the file runs again",
+                "Set waitForTaskToComplete=Always on the seda: step");
     }
 
     /**
@@ -123,60 +135,74 @@ record RepositoryRouteCheck(
         boolean readLock = folder.hasIdempotentReadLock();
         refuseIf(
                 readLock && !folder.isLocal(),
-                "Camel ignores readLock=" + folder.get("readLock")
-                        + " on a remote folder. Use inProgressRepository, or idempotent=true with noop=true");
+                "Camel ignores readLock=" + folder.get("readLock") + " on a remote folder",
+                "Use inProgressRepository, or idempotent=true with noop=true");
         refuseIf(
                 readLock && folder.isIdempotent(),
                 "with readLock=" + folder.get("readLock")
-                        + ", idempotent=true skips every file, and noop=true implies it. Set idempotent=false");
+                        + ", idempotent=true skips every file, and noop=true implies it",
+                "Set idempotent=false");
         refuseIf(
                 !readLock && !folder.isIdempotent(),
-                "Camel does not use idempotentRepository here. Set "
-                        + (folder.isLocal() ? "readLock=idempotent" : "idempotent=true"));
+                "Camel does not use idempotentRepository here",
+                "Set " + (folder.isLocal() ? "readLock=idempotent" : "idempotent=true"));
         refuseIf(
                 !readLock && folder.is("idempotentEager", false),
-                "with idempotentEager=false, Camel never marks a file as done. Remove that option");
+                "with idempotentEager=false, Camel never marks a file as done",
+                "Remove that option");
+        checkKeys(folder, readLock);
+    }
+
+    private void checkKeys(FolderOptions folder, boolean readLock) {
         warnIf(
                 folder.get("idempotentKey") == null && folder.is("noop", false),
-                "a new file with the name of a finished one is skipped. Set idempotentKey=${file:name}-${file:size}-${file:modified}"
-                        + NEW_KEY);
+                FindingId.FILE_NAME_AS_KEY,
+                "a new file with the name of a finished one is skipped",
+                "Set idempotentKey=${file:name}-${file:size}-${file:modified}" + NEW_KEY);
         warnIf(
                 readLock
                         && !folder.hasKeyWhenListed()
                         && folder.is("noop", true)
                         && !folder.is("maxMessagesPerPoll", 0),
+                FindingId.FINISHED_FILES_FILL_POLL,
                 "with noop=true and extendedAttributes or a strategy of its own, finished files fill"
-                        + " maxMessagesPerPoll, and later files are never reached. Remove maxMessagesPerPoll");
+                        + " maxMessagesPerPoll, and later files are never reached",
+                "Remove maxMessagesPerPoll");
         warnIf(
                 !readLock && folder.is("readLock", "changed") && folder.hasKeyThatGrows(),
-                "with readLock=changed, the idempotentKey of a file changes while it grows, so it may run more than once. "
-                        + (folder.isLocal()
-                                ? "Set readLock=idempotent-changed and idempotent=false"
-                                : "Use doneFileName, or set idempotentKey=${file:name}" + NEW_KEY));
+                FindingId.KEY_GROWS,
+                "with readLock=changed, the idempotentKey of a file changes while it grows, so it may run more than once",
+                folder.isLocal()
+                        ? "Set readLock=idempotent-changed and idempotent=false"
+                        : "Use doneFileName, or set idempotentKey=${file:name}" + NEW_KEY);
         warnIf(
                 !readLock && !folder.isLocal() && maxHold == RepositorySettings.DEFAULT_MAX_HOLD,
-                "a failed download blocks its file for maxHold, which is one hour. Set maxHold a little above the time that one poll needs");
+                FindingId.LONG_MAX_HOLD,
+                "a failed download blocks its file for maxHold, which is one hour",
+                "Set maxHold a little above the time that one poll needs");
     }
 
     private void checkInProgress(FolderOptions folder) {
         refuseIf(
                 folder.isLocal(),
-                "with inProgressRepository, file: starts exchanges for files that another member has finished. Use readLock=idempotent and idempotentRepository");
+                "with inProgressRepository, file: starts exchanges for files that another member has finished",
+                "Use readLock=idempotent and idempotentRepository");
         warnIf(
                 folder.is("noop", true),
-                "inProgressRepository does not remember finished files, and noop=true leaves them in the folder. Use idempotentRepository instead");
+                FindingId.IN_PROGRESS_WITH_NOOP,
+                "inProgressRepository does not remember finished files, and noop=true leaves them in the folder",
+                "Use idempotentRepository instead");
     }
 
-    private void refuseIf(boolean broken, String reason) {
-        if (broken) {
-            throw new IllegalArgumentException(
-                    "Route '" + outline.route().getRouteId() + "' cannot use " + repository + ": " + reason);
+    private void refuseIf(boolean broken, String reason, String cure) {
+        if (broken && warnings.stream().noneMatch(risk -> risk.id() == FindingId.REPOSITORY_REFUSED)) {
+            warnings.add(new Risk(FindingId.REPOSITORY_REFUSED, "cannot use " + repository + ": " + reason, cure));
         }
     }
 
-    private void warnIf(boolean risky, String reason) {
+    private void warnIf(boolean risky, FindingId id, String harm, String cure) {
         if (risky) {
-            warnings.add("uses " + repository + ", but " + reason);
+            warnings.add(new Risk(id, "uses " + repository + ", but " + harm, cure));
         }
     }
 }

@@ -89,7 +89,9 @@ final class RouteOutageRisksTest extends WithoutRedis {
             r.from("direct:block").policy(policy).log("locked");
         });
 
-        assertThat(outlook.warnings()).hasSize(warnings).allMatch(warning -> warning.contains("doCatch"));
+        assertThat(outlook.warnings())
+                .hasSize(warnings)
+                .allMatch(warning -> warning.harm().contains("doCatch"));
     }
 
     @ParameterizedTest

@@ -111,7 +111,8 @@ class ConsumerTableTest {
                         .map(deadline -> deadline.time().toSeconds())
                         .orElse(null))
                 .isEqualTo(seconds);
-        assertThat(profile.loss().orElse("no loss")).contains(Objects.requireNonNullElse(warning, "no loss"));
+        assertThat(profile.losses().stream().map(Risk::toString).findFirst().orElse("no loss"))
+                .contains(Objects.requireNonNullElse(warning, "no loss"));
     }
 
     @ParameterizedTest
@@ -131,7 +132,7 @@ class ConsumerTableTest {
         ConsumerTable.Row row = new ConsumerTable.Row("file:a", "4.18.0", given::get);
         Objects.requireNonNull(ConsumerTable.ROWS.get("file")).accept(row);
 
-        assertThat(row.profile().loss()).isEmpty();
+        assertThat(row.profile().losses()).isEmpty();
     }
 
     @Test

@@ -1,35 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.outline;
+package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.HandoverRefusedException;
+import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.StepDefinitions;
+import io.camelredlock.component.internal.outline.StepUris;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.camel.CamelContext;
 
 /** Warns of a plain adopt behind a queue, where a message can outlive its hand-over string. */
 final class PlainAdoptWarning {
 
-    private static final String TEXT = "can lose messages: operation=adopt refuses a message that has waited longer"
-            + " than handoverTtl, is delivered again, or has met a restart or fail-over of Redis. Use"
-            + " operation=adoptOrAcquire, and check your stored state if the header CamelRedlockAdopted is false."
-            + " Or handle HandoverRefusedException in an onException or doCatch that names it";
+    private static final Risk RISK = new Risk(
+            FindingId.PLAIN_ADOPT,
+            "can lose messages: operation=adopt refuses a message that has waited longer"
+                    + " than handoverTtl, is delivered again, or has met a restart or fail-over of Redis",
+            "Use operation=adoptOrAcquire, and check your stored state if the header CamelRedlockAdopted is false."
+                    + " Or handle HandoverRefusedException in an onException or doCatch that names it");
 
     private PlainAdoptWarning() {}
 
-    static Optional<String> of(RouteOutline outline) {
+    static Optional<Risk> of(RouteOutline outline) {
         ConsumerProfile source = ConsumerTable.profileOf(outline.route().getEndpoint());
-        boolean isQueue = source.has(Trait.CAN_WAIT) || source.loss().isPresent();
+        boolean isQueue = source.has(Trait.CAN_WAIT) || !source.losses().isEmpty();
         return isQueue && outline.mayTakeLeases() && hasUnhandledRefusal(outline)
-                ? Optional.of(TEXT)
+                ? Optional.of(RISK)
                 : Optional.empty();
-    }
-
-    /** Whether the step fails if its string has been used or has expired. */
-    static boolean mayRefuse(CamelContext context, OutlineStep step) {
-        return step.targets.stream().anyMatch(target -> StepUris.adoptsOrFails(context, target));
     }
 
     private static boolean hasUnhandledRefusal(RouteOutline outline) {
@@ -37,7 +41,7 @@ final class PlainAdoptWarning {
                 .root()
                 .reach(step -> step.children.stream().noneMatch(PlainAdoptWarning::handlesRefusal))
                 .stream()
-                .anyMatch(step -> mayRefuse(outline.route().getCamelContext(), step));
+                .anyMatch(step -> StepUris.mayRefuse(outline.route().getCamelContext(), step));
     }
 
     /** A clause for every exception sets a good message aside with the bad ones, unless it acquires the lock itself. */

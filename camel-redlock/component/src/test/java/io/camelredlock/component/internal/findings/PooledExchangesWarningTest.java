@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.outline;
+package io.camelredlock.component.internal.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.outline;
+package io.camelredlock.component.internal.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.WithoutRedis;
+import io.camelredlock.component.internal.outline.RouteOutline;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.camel.builder.AggregationStrategies;
@@ -66,7 +67,7 @@ final class SortedFilesWarningTest extends WithoutRedis {
         });
 
         assertThat(StartWarnings.of(outline))
-                .filteredOn(warning -> warning.contains("synchronous=true"))
+                .filteredOn(warning -> warning.cure().contains("synchronous=true"))
                 .hasSize(warns ? 1 : 0);
     }
 

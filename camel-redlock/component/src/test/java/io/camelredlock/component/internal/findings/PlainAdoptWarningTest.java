@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.outline;
+package io.camelredlock.component.internal.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.HandoverRefusedException;
 import io.camelredlock.component.fixture.WithoutRedis;
+import io.camelredlock.component.internal.outline.RouteOutline;
 import java.util.List;
 import org.apache.camel.Route;
 import org.apache.camel.builder.RouteBuilder;
@@ -21,7 +22,7 @@ final class PlainAdoptWarningTest extends WithoutRedis {
         return context.getRoutes().stream()
                 .map(Route::getRouteId)
                 .flatMap(id -> StartWarnings.of(outlineOf(id)).stream()
-                        .filter(text -> text.contains("operation=adoptOrAcquire"))
+                        .filter(text -> text.cure().contains("operation=adoptOrAcquire"))
                         .map(text -> id))
                 .toList();
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.outline;
+package io.camelredlock.component.internal.findings;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +10,7 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.WithoutRedis;
+import io.camelredlock.component.internal.outline.RouteOutline;
 import java.io.IOException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
@@ -45,7 +46,7 @@ final class StartWarningsTest extends WithoutRedis {
 
         assertThat(StartWarnings.of(outline))
                 .hasSize(warnings)
-                .allMatch(text -> text.contains("Kamelet behind master:"));
+                .allMatch(text -> text.harm().contains("Kamelet behind master:"));
     }
 
     @Test

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.options.UnknownOption;
+import io.camelredlock.component.internal.outline.FindingId;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads {@code camel.redlock.acknowledged.ROUTE}. It asks for each key, because Camel cannot list Spring's properties. Thread-safe. */
+final class Acknowledgements {
+
+    static final String PREFIX = "camel.redlock.acknowledged.";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Acknowledgements.class);
+    private static final Map<String, FindingId> IDS =
+            Stream.of(FindingId.values()).collect(Collectors.toUnmodifiableMap(FindingId::toString, id -> id));
+
+    private final CamelContext context;
+    private final Map<String, String> templates = new ConcurrentHashMap<>();
+
+    /** The partitions of a template share its property, and so its mistakes. */
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    Acknowledgements(CamelContext context) {
+        this.context = context;
+    }
+
+    void addPartition(String routeId, String template) {
+        templates.put(routeId, template);
+    }
+
+    /** Returns what the application has acknowledged for the route, and for its template if it is a partition. */
+    Set<FindingId> of(String routeId) {
+        Set<FindingId> ids = EnumSet.noneOf(FindingId.class);
+        // Camel would take what follows a colon for the default value.
+        Stream.concat(Stream.of(routeId), Stream.ofNullable(templates.get(routeId)))
+                .forEach(name -> read(PREFIX + name.replace(':', '-'), ids));
+        return ids;
+    }
+
+    private void read(String key, Set<FindingId> ids) {
+        try {
+            valuesOf(key).stream()
+                    .flatMap(value -> Stream.of(value.split("[,\\s]+", -1)))
+                    .filter(word -> !word.isEmpty())
+                    .forEach(word -> idOf(key, word).ifPresent(ids::add));
+        } catch (RuntimeException | LinkageError unreadable) {
+            LOG.warn("The property {} could not be read, so it acknowledges no finding", key, unreadable);
+        }
+    }
+
+    /** Spring Boot has a key for each item of a YAML list. The limit is for a source that answers to every key. */
+    private List<String> valuesOf(String key) {
+        Optional<String> whole = valueOf(key);
+        List<String> values = new ArrayList<>();
+        Optional<String> next = whole.or(() -> valueOf(key + "[0]"));
+        while (next.isPresent() && values.size() < IDS.size()) {
+            values.add(next.get());
+            next = whole.isPresent() ? Optional.empty() : valueOf(key + "[" + values.size() + "]");
+        }
+        return values;
+    }
+
+    /** With ignoreMissingProperty, Camel answers with the placeholder itself. */
+    private Optional<String> valueOf(String key) {
+        return context.getPropertiesComponent().resolveProperty(key).filter(value -> !value.contains(key));
+    }
+
+    private Optional<FindingId> idOf(String key, String word) {
+        FindingId id = IDS.get(word.toLowerCase(Locale.ROOT));
+        if (id == null && warned.add(key + "=" + word)) {
+            LOG.warn(
+                    "{} names '{}', which is not the id of a finding. The nearest id is {}",
+                    key,
+                    word,
+                    UnknownOption.nearestOf(word, IDS.keySet().stream().sorted().toList()));
+        }
+        return Optional.ofNullable(id);
+    }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import java.util.List;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A question to one route. It changes and logs nothing, because {@link RouteFindings} may ask it again.
+ *
+ * @param failure the line for the log if it throws, with a place for the route's id
+ */
+public record Check(Logger log, String failure, Function<RouteOutline, List<Risk>> risks) {
+
+    /** Returns a check whose findings go to the logger of this class. */
+    public static Check of(Class<?> logger, Function<RouteOutline, List<Risk>> risks) {
+        return new Check(LoggerFactory.getLogger(logger), "Route '{}' could not be checked", risks);
+    }
+}

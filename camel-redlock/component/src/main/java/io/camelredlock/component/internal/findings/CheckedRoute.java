@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.RouteFinding;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.Risk;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.apache.camel.Route;
+import org.jspecify.annotations.Nullable;
+
+/** What is known of one route: its risks, and which of them are acknowledged or have been logged. Thread-safe. */
+final class CheckedRoute {
+
+    final Route route;
+
+    private final Acknowledgements acknowledgements;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable Set<FindingId> acknowledged;
+
+    /** Replaced as a whole, so that a check which began before a change cannot store its outdated result. */
+    private volatile AtomicReference<@Nullable List<Risk>> risks = new AtomicReference<>();
+
+    CheckedRoute(Route route, Acknowledgements acknowledgements) {
+        this.route = route;
+        this.acknowledgements = acknowledgements;
+    }
+
+    /** Returns what the checks of this route have found, and runs them first if that is not known. */
+    List<Risk> risks(Function<CheckedRoute, List<Risk>> checks) {
+        AtomicReference<@Nullable List<Risk>> present = risks;
+        List<Risk> found = present.get();
+        if (found == null) {
+            acknowledged(); // warns of an unknown id, also if the route has no finding
+            found = checks.apply(this);
+            present.set(found);
+        }
+        return found;
+    }
+
+    void forgetRisks() {
+        risks = new AtomicReference<>();
+    }
+
+    Set<FindingId> acknowledged() {
+        Set<FindingId> ids = acknowledged;
+        if (ids == null) {
+            ids = acknowledgements.of(route.getRouteId());
+            acknowledged = ids;
+        }
+        return ids;
+    }
+
+    /** Notes that the risk gets its line in the log. False if it has had one, or is acknowledged. */
+    boolean takeLine(Risk risk) {
+        return !acknowledged().contains(risk.id()) && logged.add(keyOf(risk));
+    }
+
+    /** Risks with the same key are one finding. */
+    String keyOf(Risk risk) {
+        return route.getRouteId() + "\n" + risk.id() + "\n" + (risk.other() == null ? risk : "");
+    }
+
+    RouteFinding findingOf(Risk risk) {
+        String id = route.getRouteId();
+        return new RouteFinding(risk.id().toString(), id, "Route '" + id + "' " + risk.harm() + ".", risk.cure() + ".");
+    }
+}

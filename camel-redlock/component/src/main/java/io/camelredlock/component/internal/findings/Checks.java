@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import java.util.List;
+import java.util.function.Function;
+import org.slf4j.LoggerFactory;
+
+/** The checks of this folder. */
+final class Checks {
+
+    private static final String UNCHECKED = "The policies and the scheduler of route '{}' could not be checked";
+
+    static final List<Check> OF_EVERY_ROUTE = List.of(
+            released("RouteOutlines", RouteOutlines.UNREADABLE, StartWarnings::of),
+            released("PooledExchangesWarning", RouteOutlines.UNREADABLE, PooledExchangesWarning::of));
+
+    /** These see only routes that stop with a leadership, in a context that has a Redlock cluster service. */
+    static final List<Check> OF_CLUSTERED_ROUTES = List.of(
+            released("ClusteredRouteWarnings", UNCHECKED, ClusteredRouteWarnings::of),
+            released("ClusteredSubRouteWarning", UNCHECKED, ClusteredSubRouteWarning::of));
+
+    private Checks() {}
+
+    /** These checks keep the loggers of their former folder, because applications have set the levels of those. */
+    private static Check released(String logger, String failure, Function<RouteOutline, List<Risk>> risks) {
+        return new Check(
+                LoggerFactory.getLogger("io.camelredlock.component.internal.outline." + logger), failure, risks);
+    }
+}

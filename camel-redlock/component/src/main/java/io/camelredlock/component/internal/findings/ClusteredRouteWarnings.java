@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.HiddenRouteOptions;
+import io.camelredlock.component.internal.camel.OptionalLibraries;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.StepUris;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.ShutdownRunningTask;
+import org.apache.camel.component.quartz.QuartzEndpoint;
+import org.apache.camel.processor.aggregate.AggregateProcessor;
+import org.apache.camel.processor.aggregate.MemoryAggregationRepository;
+import org.apache.camel.routepolicy.quartz.CronScheduledRoutePolicy;
+import org.apache.camel.routepolicy.quartz.SimpleScheduledRoutePolicy;
+import org.apache.camel.spi.AggregationRepository;
+import org.apache.camel.spi.RoutePolicy;
+import org.apache.camel.throttling.ThrottlingExceptionRoutePolicy;
+import org.apache.camel.throttling.ThrottlingInflightRoutePolicy;
+import org.quartz.CronTrigger;
+import org.quartz.SchedulerException;
+import org.quartz.SchedulerMetaData;
+
+/** Warns of a clustered route whose set-up fails in silence, as it does with any cluster service of Camel. */
+final class ClusteredRouteWarnings {
+
+    private static final boolean HAS_QUARTZ = OptionalLibraries.has("org.apache.camel.component.quartz.QuartzEndpoint");
+    private static final String TICK_STEP = "begin the route with a step to redlock:NAME?operation=oncePerTick";
+
+    private ClusteredRouteWarnings() {}
+
+    static List<Risk> of(RouteOutline outline) {
+        Route route = outline.route();
+        List<Risk> risks = new ArrayList<>();
+        if (RouteNamespaces.isMaster(route)) {
+            route.getRoutePolicyList().forEach(policy -> ofSuspending(policy).ifPresent(risks::add));
+        }
+        if (HAS_QUARTZ) {
+            ofClusteredStore(route).ifPresent(risks::add);
+            ofOldTicks(outline).ifPresent(risks::add);
+        }
+        if (outline.root().nested().anyMatch(step -> dropsGroups(outline, step))) {
+            risks.add(new Risk(
+                    FindingId.OPEN_GROUPS,
+                    "has an aggregator in memory that completes no group at a stop. A stop, a pause or a change of leader"
+                            + " loses its open groups, although their source counts the items as done",
+                    "Set forceCompletionOnStop on the aggregator"));
+        }
+        return risks;
+    }
+
+    private static boolean dropsGroups(RouteOutline outline, OutlineStep step) {
+        if (!(step.processor instanceof AggregateProcessor aggregator)) {
+            return false;
+        }
+        Route route = outline.route();
+        AggregationRepository groups = aggregator.getAggregationRepository(); // The default is null until the start.
+        return (groups == null || groups.getClass() == MemoryAggregationRepository.class)
+                && !aggregator.isCompleteAllOnStop()
+                && HiddenRouteOptions.lacksForcedCompletion(route, aggregator)
+                && !endsWithSplit(aggregator)
+                && !(mayEndWithItem(aggregator) && isInSplit(outline, step))
+                && !(aggregator.isCompletionFromBatchConsumer()
+                        && route.getShutdownRunningTask() == ShutdownRunningTask.CompleteAllTasks);
+    }
+
+    /** We cannot read a rule of the application. But a group that could outlast its item would need a time limit too. */
+    private static boolean mayEndWithItem(AggregateProcessor aggregator) {
+        return (aggregator.getCompletionPredicate() != null || aggregator.getCompletionSizeExpression() != null)
+                && aggregator.getCompletionTimeout() <= 0
+                && aggregator.getCompletionTimeoutExpression() == null
+                && aggregator.getCompletionInterval() <= 0;
+    }
+
+    private static boolean isInSplit(RouteOutline outline, OutlineStep step) {
+        return outline.root()
+                .nested()
+                .anyMatch(outer -> outer.is("split") && outer.nested().anyMatch(step::equals));
+    }
+
+    /** A group that the last part of a split completes is never open after its item. */
+    private static boolean endsWithSplit(AggregateProcessor aggregator) {
+        return String.valueOf(aggregator.getCompletionPredicate()).contains(Exchange.SPLIT_COMPLETE)
+                || String.valueOf(aggregator.getCompletionSizeExpression()).contains(Exchange.SPLIT_SIZE);
+    }
+
+    private static Optional<Risk> ofClusteredStore(Route route) {
+        return Quartz.clusteredStoreOf(route)
+                .map(store -> new Risk(
+                        FindingId.QUARTZ_CLUSTERED_STORE,
+                        "runs only on the leader, but Quartz's clustered job store " + store
+                                + " gives each tick to any member, so the route loses ticks",
+                        "Remove master: or the ClusteredRoutePolicy, and " + TICK_STEP));
+    }
+
+    private static Optional<Risk> ofOldTicks(RouteOutline outline) {
+        Route route = outline.route();
+        if (RouteNamespaces.isMaster(route)
+                || !Quartz.makesUpTicks(route)
+                || outline.root().reach().stream()
+                        .flatMap(step -> step.targets.stream())
+                        .anyMatch(target -> StepUris.isTick(route.getCamelContext(), target))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Risk(
+                FindingId.QUARTZ_OLD_TICKS,
+                "begins with Quartz and has a ClusteredRoutePolicy, so it makes up old ticks when this member becomes the leader:"
+                        + " those of a pause, and those that another member has already run",
+                "Remove the policy, and " + TICK_STEP));
+    }
+
+    /** Empty unless the policy is one of Camel's, and is set up to suspend its route. */
+    private static Optional<Risk> ofSuspending(RoutePolicy policy) {
+        String harm = "begins with master:, which Camel cannot suspend. Its "
+                + policy.getClass().getName()
+                + " stops it instead, and the route may then stay stopped on every member";
+        if (policy instanceof ThrottlingInflightRoutePolicy throttle && throttle.getMaxInflightExchanges() > 0) {
+            return Optional.of(new Risk(
+                    FindingId.INFLIGHT_POLICY_STOPS_MASTER,
+                    harm,
+                    "Remove the policy, and give the route fewer concurrent consumers"));
+        }
+        if (policy instanceof ThrottlingExceptionRoutePolicy) {
+            return Optional.of(new Risk(
+                    FindingId.EXCEPTION_POLICY_STOPS_MASTER,
+                    harm,
+                    "Remove the policy, and put the steps that can fail into a circuitBreaker step"));
+        }
+        return HAS_QUARTZ && Quartz.suspends(policy)
+                ? Optional.of(new Risk(
+                        FindingId.SCHEDULED_POLICY_STOPS_MASTER,
+                        harm,
+                        "Give the policy stop and start times in place of its suspend and resume times"))
+                : Optional.empty();
+    }
+
+    /** A separate class, so that it is loaded only if camel-quartz is present. */
+    private static final class Quartz {
+
+        static boolean suspends(RoutePolicy policy) {
+            return (policy instanceof CronScheduledRoutePolicy cron && cron.getRouteSuspendTime() != null)
+                    || (policy instanceof SimpleScheduledRoutePolicy simple && simple.getRouteSuspendDate() != null);
+        }
+
+        static boolean makesUpTicks(Route route) {
+            if (!(EndpointInspector.sourceOf(route.getEndpoint()) instanceof QuartzEndpoint quartz)) {
+                return false;
+            }
+            Map<String, Object> trigger = Objects.requireNonNullElse(quartz.getTriggerParameters(), Map.of());
+            String skips = String.valueOf(CronTrigger.MISFIRE_INSTRUCTION_DO_NOTHING);
+            return quartz.getCron() == null || !skips.equals(String.valueOf(trigger.get("misfireInstruction")));
+        }
+
+        static Optional<String> clusteredStoreOf(Route route) {
+            if (!(EndpointInspector.sourceOf(route.getEndpoint()) instanceof QuartzEndpoint quartz)) {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(quartz.getComponent().getScheduler().getMetaData())
+                        .filter(SchedulerMetaData::isJobStoreClustered)
+                        .map(scheduler -> scheduler.getJobStoreClass().getSimpleName() + " of scheduler '"
+                                + scheduler.getSchedulerName() + "'");
+            } catch (SchedulerException unreadable) {
+                throw new IllegalStateException(unreadable);
+            }
+        }
+    }
+}

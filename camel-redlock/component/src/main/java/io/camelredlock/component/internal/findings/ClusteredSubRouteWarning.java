@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import java.util.List;
+import org.apache.camel.Route;
+
+/** Warns of a {@code direct:} route under a ClusteredRoutePolicy, which may stop it while its caller still works. */
+final class ClusteredSubRouteWarning {
+
+    private ClusteredSubRouteWarning() {}
+
+    /** Checks the routes that this one calls, also through others. */
+    static List<Risk> of(RouteOutline outline) {
+        Route caller = outline.route();
+        RouteOutlines outlines = RouteOutlines.of(caller.getCamelContext());
+        return outline.root().reach(any -> true).stream()
+                .flatMap(step -> outlines.routeOf(step).stream())
+                .filter(called -> !called.equals(caller) && isStoppedByPolicy(called) && shareNamespace(called, caller))
+                .map(called -> riskFor(caller).about(called))
+                .toList();
+    }
+
+    private static boolean isStoppedByPolicy(Route route) {
+        return RouteNamespaces.stopsWithLeadership(route)
+                && !RouteNamespaces.isMaster(route)
+                && EndpointInspector.isOf(route.getEndpoint(), "direct");
+    }
+
+    private static boolean shareNamespace(Route one, Route other) {
+        List<String> namespaces = RouteNamespaces.namespacesOf(one).toList();
+        return RouteNamespaces.namespacesOf(other).anyMatch(namespaces::contains);
+    }
+
+    private static Risk riskFor(Route caller) {
+        return new Risk(
+                FindingId.CALLED_ROUTE_STOPS_FIRST,
+                "begins with direct: and has a ClusteredRoutePolicy, so a pause or a change of leader may stop it"
+                        + " before its caller '" + caller.getRouteId()
+                        + "'. The caller's item then fails half done, and may be done again",
+                "Give the policy only to the caller. With ClusteredRouteController, leave the direct: routes out with addFilter");
+    }
+}

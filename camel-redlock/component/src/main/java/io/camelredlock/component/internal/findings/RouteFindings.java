@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.RouteFinding;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The findings of the routes of one context. It runs the {@link Check}s, logs each finding once unless the application has
+ * acknowledged it, and keeps the list. Thread-safe.
+ *
+ * <p>The routes of the start are checked once the context has started, whether they run or not. Earlier, a question would create
+ * the Quartz scheduler too soon. A later route is checked when Camel adds it, and so are the routes that send to it. The first
+ * {@link #list} after an addition or a removal checks all routes again, because a finding may depend on any other route.
+ * Checks run on the caller's thread and under no lock of ours. A route that could not be checked has the finding
+ * {@code unchecked}, so an empty list always means that every check has passed.
+ */
+public final class RouteFindings extends LifecycleStrategySupport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RouteFindings.class);
+    private static final Risk FAILED =
+            new Risk(FindingId.UNCHECKED, "could not be checked", "The log has the exception; please report it");
+    private static final Risk NO_SERVICE = new Risk(
+            FindingId.UNCHECKED,
+            "is clustered, but its context has no Redlock cluster service, so the checks of clustered routes have not run",
+            "Add that service, in a test too");
+
+    private final CamelContext context;
+    private final RouteOutlines outlines;
+    private final Acknowledgements acknowledgements;
+    private final List<Check> ofEveryRoute = new CopyOnWriteArrayList<>(Checks.OF_EVERY_ROUTE);
+    private final Map<Route, CheckedRoute> routes = new ConcurrentHashMap<>();
+    private final AtomicBoolean hasChanged = new AtomicBoolean();
+    private final AtomicBoolean hasWarnedOfPool = new AtomicBoolean();
+    private final AtomicBoolean hasAdvised = new AtomicBoolean();
+
+    private RouteFindings(CamelContext context, RouteOutlines outlines) {
+        this.context = context;
+        this.outlines = outlines;
+        this.acknowledgements = new Acknowledgements(context);
+    }
+
+    /** Returns the one instance of the context. */
+    public static RouteFindings of(CamelContext context) {
+        RouteOutlines outlines = RouteOutlines.of(context);
+        RouteFindings findings;
+        synchronized (RouteFindings.class) {
+            findings = context.getCamelContextExtension().getContextPlugin(RouteFindings.class);
+            if (findings != null) {
+                return findings;
+            }
+            findings = new RouteFindings(context, outlines);
+            context.getCamelContextExtension().addContextPlugin(RouteFindings.class, findings);
+            context.addLifecycleStrategy(findings);
+        }
+        context.getRoutes().forEach(findings::follow);
+        return findings;
+    }
+
+    /** Adds a check of every route, which needs a folder that this one may not use. */
+    public void add(Check check) {
+        ofEveryRoute.add(check);
+        forgetResults();
+    }
+
+    /** Outdates all results, because the context has changed. */
+    public void forgetResults() {
+        routes.values().forEach(CheckedRoute::forgetRisks);
+    }
+
+    /** Lets the acknowledgements of the template cover this route. */
+    public void addPartition(String routeId, String template) {
+        acknowledgements.addPartition(routeId, template);
+    }
+
+    /** Whether the context has all routes of its start. */
+    private boolean canList() {
+        return context.isStarted() || context.isSuspending() || context.isSuspended();
+    }
+
+    /** Returns the open findings, or else the acknowledged ones, in the order of their routes' ids. Empty unless the context has started. */
+    public Optional<List<RouteFinding>> list(boolean acknowledged) {
+        if (!canList()) {
+            return Optional.empty();
+        }
+        if (hasChanged.getAndSet(false)) {
+            forgetResults();
+        }
+        Map<String, RouteFinding> found = new TreeMap<>();
+        List<CheckedRoute> all = new ArrayList<>(routes.values());
+        all.sort(Comparator.comparing(checked -> checked.route.getRouteId()));
+        for (CheckedRoute checked : all) {
+            for (Risk risk : checked.risks(this::check)) {
+                subjectOf(risk, checked)
+                        .filter(subject -> subject.acknowledged().contains(risk.id()) == acknowledged)
+                        .forEach(subject -> found.putIfAbsent(subject.keyOf(risk), subject.findingOf(risk)));
+            }
+        }
+        return Optional.of(List.copyOf(found.values()));
+    }
+
+    @Override
+    public void onContextStarted(CamelContext camel) {
+        List<Route> all = camel.getRoutes();
+        all.forEach(this::follow);
+        forgetResults();
+        known(all).forEach(checked -> checked.risks(this::check));
+    }
+
+    /** Camel also calls this each time that it starts a route again. */
+    @Override
+    public void onRoutesAdd(Collection<Route> added) {
+        for (Route route : added) {
+            if (follow(route) && canList()) {
+                hasChanged.set(true);
+                List<Route> concerned = new ArrayList<>(List.of(route));
+                concerned.addAll(outlines.links().sendersTo(route));
+                known(concerned).forEach(CheckedRoute::forgetRisks);
+                known(concerned).forEach(checked -> checked.risks(this::check));
+            }
+        }
+    }
+
+    @Override
+    public void onRoutesRemove(Collection<Route> removed) {
+        removed.forEach(routes::remove);
+        hasChanged.set(true);
+    }
+
+    /** Returns false if the route is known already. */
+    private boolean follow(Route route) {
+        return routes.putIfAbsent(route, new CheckedRoute(route, acknowledgements)) == null;
+    }
+
+    private Stream<CheckedRoute> known(List<Route> some) {
+        return some.stream().flatMap(route -> Stream.ofNullable(routes.get(route)));
+    }
+
+    /** Empty if the route that is at risk has been removed. */
+    private Stream<CheckedRoute> subjectOf(Risk risk, CheckedRoute checked) {
+        return known(List.of(Objects.requireNonNullElse(risk.other(), checked.route)));
+    }
+
+    private List<Risk> check(CheckedRoute checked) {
+        RouteOutline outline = outlines.find(checked.route).orElse(null);
+        if (outline == null) {
+            return List.of(FAILED);
+        }
+        List<Risk> risks = new ArrayList<>();
+        ofEveryRoute.forEach(check -> risks.addAll(run(check, outline, checked)));
+        if (RouteNamespaces.stopsWithLeadership(checked.route)) {
+            if (context.hasService(OurClusterService.class) == null) {
+                risks.add(NO_SERVICE); // not logged, because the application may well use another cluster service
+            } else {
+                Checks.OF_CLUSTERED_ROUTES.forEach(check -> risks.addAll(run(check, outline, checked)));
+            }
+        }
+        return List.copyOf(risks);
+    }
+
+    private List<Risk> run(Check check, RouteOutline outline, CheckedRoute checked) {
+        try {
+            List<Risk> risks = check.risks().apply(outline);
+            risks.forEach(risk -> subjectOf(risk, checked).forEach(subject -> log(check.log(), subject, risk)));
+            return risks;
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError failure) {
+            if (checked.takeLine(FAILED)) {
+                check.log().warn(check.failure() + " [{}]", checked.route.getRouteId(), FAILED.id(), failure);
+            }
+            return List.of(FAILED);
+        }
+    }
+
+    /** Pooling is a setting of the whole context, so one line is enough for all its routes. */
+    private void log(Logger log, CheckedRoute subject, Risk risk) {
+        if (!subject.takeLine(risk) || (risk.id() == FindingId.POOLED_EXCHANGES && hasWarnedOfPool.getAndSet(true))) {
+            return;
+        }
+        log.warn("{}", subject.findingOf(risk));
+        if (log.isWarnEnabled() && !hasAdvised.getAndSet(true)) {
+            LOG.info(
+                    "If a route is right as it is, give it an id of your own, and acknowledge its finding: {}ROUTE={}",
+                    Acknowledgements.PREFIX,
+                    risk.id());
+        }
+    }
+}

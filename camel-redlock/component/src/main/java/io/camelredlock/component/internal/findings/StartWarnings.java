@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.camel.CamelContext;
+import org.apache.camel.processor.Resequencer;
+
+/** Finds the shapes of a route that defeat a lock or a leadership. Outages, ticks and keys have their own warnings. */
+final class StartWarnings {
+
+    private StartWarnings() {}
+
+    static List<Risk> of(RouteOutline outline) {
+        List<Risk> risks = new ArrayList<>();
+        if (RouteNamespaces.isMaster(outline.route())
+                && EndpointInspector.isOf(outline.route().getEndpoint(), "kamelet")) {
+            risks.add(new Risk(
+                    FindingId.KAMELET_BEHIND_MASTER,
+                    "has a Kamelet behind master:, but Camel runs the source of a Kamelet on every member",
+                    "Put master: into the from of the Kamelet instead"));
+        }
+        if (ConsumerTable.profileOf(outline.route().getEndpoint()).has(Trait.SORTS) && freesThread(outline)) {
+            risks.add(
+                    new Risk(
+                            FindingId.FILES_OVERTAKE,
+                            "sorts its files, but a lock frees the consumer's thread, so they run at once and overtake each other",
+                            "To keep the order, set synchronous=true on the consumer, or on each redlock step and RedlockPolicy"));
+        }
+        outline.awaitingCompletion().stream()
+                .flatMap(step -> droppedBy(step, outline.route().getCamelContext()).stream())
+                .distinct()
+                .forEach(risks::add);
+        PlainAdoptWarning.of(outline).ifPresent(risks::add);
+        return risks;
+    }
+
+    private static List<Risk> droppedBy(OutlineStep step, CamelContext context) {
+        List<Risk> risks = new ArrayList<>();
+        if (step.is("resequence")
+                && !(step.processor instanceof Resequencer batch
+                        && batch.isAllowDuplicates()
+                        && !batch.isIgnoreInvalidExchanges())) {
+            risks.add(staysHeld(
+                    FindingId.RESEQUENCE_KEEPS_LOCK, "an exchange that resequence drops as a duplicate or as invalid"));
+        }
+        if (sendsWith(step, "discardWhenFull")) {
+            risks.add(staysHeld(FindingId.DISCARD_KEEPS_LOCK, "an exchange that a queue with discardWhenFull drops"));
+        }
+        if (sendsWith(step, "purgeWhenStopping")) {
+            risks.add(staysHeld(FindingId.PURGE_KEEPS_LOCK, "an exchange that a queue with purgeWhenStopping drops"));
+        }
+        if (step.is("split")
+                && context.getCamelContextExtension()
+                        .getProcessorExchangeFactory()
+                        .isPooled()) {
+            risks.add(staysHeld(FindingId.POOLED_SPLIT_KEEPS_LOCK, "a pooled exchange that has passed a split"));
+        }
+        return risks;
+    }
+
+    private static boolean sendsWith(OutlineStep step, String option) {
+        return step.endpoints().anyMatch(queue -> Boolean.TRUE.equals(EndpointInspector.option(queue, option)));
+    }
+
+    private static Risk staysHeld(FindingId id, String exchange) {
+        return new Risk(
+                id,
+                "takes a lock, permit or key that may stay held after its work, because Camel never completes "
+                        + exchange,
+                "Take it after that step, or use RedlockPolicy");
+    }
+
+    /**
+     * Whether a lock in the route frees the consumer's thread while it waits, so that later files can overtake. A lock
+     * in a transaction keeps its thread, and after {@code threads} the route has given up the order itself. A lock in
+     * an error handler frees it only when the work on its file is over.
+     */
+    private static boolean freesThread(RouteOutline outline) {
+        return outline
+                .root()
+                .reach(step -> !step.keepsThread()
+                        && !step.isDetached()
+                        && !step.isDeadLetterChannel()
+                        && !step.is("onException", "resequence"))
+                .stream()
+                .takeWhile(step -> !step.is("threads"))
+                .flatMap(step -> step.locks.stream())
+                .anyMatch(lock -> !lock.isSynchronous());
+    }
+}

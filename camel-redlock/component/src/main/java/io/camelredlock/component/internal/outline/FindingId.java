@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import java.util.Locale;
+
+/**
+ * The kinds of finding. Applications acknowledge them by name, so never rename or remove one. Two reasons that one route can have at
+ * once need two ids, or acknowledging one would hide the other. Each has a row in {@code findings.md}.
+ */
+public enum FindingId {
+    UNCHECKED,
+
+    // What a consumer or a handler does with a good item whose exchange fails
+    QUEUE_IN_MEMORY,
+    DEAD_LETTER_TAKES_ITEM,
+    ON_EXCEPTION_TAKES_ITEM,
+    DO_CATCH_TAKES_ITEM,
+    EARLY_ACKNOWLEDGEMENT,
+    KAFKA_SKIPS_RECORD,
+    KAFKA_COMMITS_AT_STOP,
+    KAFKA_LOSES_BATCH,
+    KAFKA_BATCH_ON_OLD_CAMEL,
+    MOVE_FAILED,
+    PRE_MOVE,
+    READ_LOCK_KEPT,
+    SQL_CONSUME_FAILED,
+    SQL_BATCH_COMPLETE,
+    MYBATIS_ON_CONSUME,
+    MAIL_WITHOUT_PEEK,
+    RABBITMQ_GIVES_UP,
+    SERVICE_BUS_DEAD_LETTER,
+    PULSAR_NON_PERSISTENT,
+    MQTT_NO_REDELIVERY,
+
+    // Locks
+    WAIT_IN_TRANSACTION,
+    SHORT_HOLD_BACK,
+    FILES_OVERTAKE,
+    PLAIN_ADOPT,
+    RESEQUENCE_KEEPS_LOCK,
+    DISCARD_KEEPS_LOCK,
+    PURGE_KEEPS_LOCK,
+    POOLED_SPLIT_KEEPS_LOCK,
+    POOLED_EXCHANGES,
+
+    // The idempotent repository
+    REPOSITORY_REFUSED,
+    KEY_NOT_EAGER,
+    KEY_BEFORE_COMMIT,
+    KEY_GROWS,
+    FILE_NAME_AS_KEY,
+    PRE_MOVE_WITH_REPOSITORY,
+    ONE_MEMBER_TAKES_ALL,
+    REMOTE_MOVE_BEHIND_QUEUE,
+    FINISHED_FILES_FILL_POLL,
+    LONG_MAX_HOLD,
+    IN_PROGRESS_WITH_NOOP,
+
+    // Clustered routes
+    KAMELET_BEHIND_MASTER,
+    INFLIGHT_POLICY_STOPS_MASTER,
+    EXCEPTION_POLICY_STOPS_MASTER,
+    SCHEDULED_POLICY_STOPS_MASTER,
+    QUARTZ_CLUSTERED_STORE,
+    QUARTZ_OLD_TICKS,
+    OPEN_GROUPS,
+    CALLED_ROUTE_STOPS_FIRST;
+
+    /** Returns the id as users read and write it, such as {@code open-groups}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

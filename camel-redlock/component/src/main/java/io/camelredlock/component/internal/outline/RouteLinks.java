@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Route;
+import org.apache.camel.util.StringHelper;
+
+/** An index of which routes send to which, by a call or through a queue. It spares a check the look at every route. Thread-safe. */
+public final class RouteLinks {
+
+    private record Ends(String source, List<String> targets) {}
+
+    private final Map<Route, Ends> byRoute = new HashMap<>();
+    private final Map<String, Set<Route>> readers = new HashMap<>();
+    private final Map<String, Set<Route>> senders = new HashMap<>();
+
+    RouteLinks() {}
+
+    void add(Route route, OutlineStep root) {
+        Endpoint from = EndpointInspector.sourceOf(route.getEndpoint());
+        List<String> targets = root.nested()
+                .flatMap(step -> step.targets.stream())
+                .map(RouteLinks::nameOf)
+                .toList();
+        add(route, new Ends(nameOf(new OutlineStep.Target(from.getEndpointUri(), from)), targets));
+    }
+
+    private synchronized void add(Route route, Ends ends) {
+        byRoute.put(route, ends);
+        readers.computeIfAbsent(ends.source(), first -> new LinkedHashSet<>()).add(route);
+        ends.targets()
+                .forEach(name -> senders.computeIfAbsent(name, first -> new LinkedHashSet<>())
+                        .add(route));
+    }
+
+    synchronized void remove(Route route) {
+        Ends ends = byRoute.remove(route);
+        if (ends != null) {
+            remove(readers, ends.source(), route);
+            ends.targets().forEach(name -> remove(senders, name, route));
+        }
+    }
+
+    private static void remove(Map<String, Set<Route>> index, String name, Route route) {
+        index.computeIfPresent(name, (key, all) -> all.remove(route) && all.isEmpty() ? null : all);
+    }
+
+    /** Returns the routes that consume what a step sends to this target. */
+    public List<Route> readersOf(OutlineStep.Target target) {
+        String name = nameOf(target);
+        synchronized (this) {
+            return List.copyOf(readers.getOrDefault(name, Set.of()));
+        }
+    }
+
+    /** Returns the routes that send to this one, also through others. */
+    public synchronized List<Route> sendersTo(Route route) {
+        Set<Route> found = new LinkedHashSet<>();
+        Deque<Route> ahead = new ArrayDeque<>(List.of(route));
+        while (!ahead.isEmpty()) {
+            Ends ends = byRoute.get(ahead.pop());
+            if (ends != null) {
+                senders.getOrDefault(ends.source(), Set.of()).stream()
+                        .filter(found::add)
+                        .forEach(ahead::add);
+            }
+        }
+        return new ArrayList<>(found);
+    }
+
+    private static String nameOf(OutlineStep.Target target) {
+        Endpoint endpoint = target.endpoint();
+        return endpoint != null && EndpointInspector.isOf(endpoint, "kamelet")
+                ? StepUris.addressOf(endpoint.getCamelContext(), target)
+                : StringHelper.before(target.uri(), "?", target.uri()).replace("://", ":");
+    }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.internal.outline.FindingId;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the page of findings and the code in step. */
+final class FindingsPageTest {
+
+    private static final List<String> IDS =
+            Stream.of(FindingId.values()).map(FindingId::toString).toList();
+
+    @Test
+    void eachIdHasOneRow() {
+        assertThat(ManualPage.of("src-docs/reference/findings.md").find("(?m)^\\| `([^`]+)` \\| .+ \\| .+ \\|$"))
+                .containsExactlyInAnyOrderElementsOf(IDS);
+    }
+
+    @Test
+    void someCheckReportsEachId() {
+        String sources = Repository.files("camel-redlock/component/src/main/java/**/internal/*/*.java")
+                .map(Repository::read)
+                .collect(Collectors.joining());
+
+        assertThat(FindingId.values()).allMatch(id -> sources.contains("FindingId." + id.name()));
+    }
+}
