@@ -188,7 +188,8 @@ final class DrillRun implements AutoCloseable {
     private void record(Event event, Fault fault, int count, String detail, StringJoiner line) {
         if (count > 0) {
             int maximum = tolerated.applyAsInt(fault, event);
-            String verdict = count <= maximum ? ", tolerated" : maximum > 0 ? ", but at most " + maximum + " tolerated" : "";
+            String verdict =
+                    count <= maximum ? ", tolerated" : maximum > 0 ? ", but at most " + maximum + " tolerated" : "";
             counts.put(Map.entry(fault, event), count);
             line.add(fault + " " + detail + verdict);
             failed |= count > maximum;

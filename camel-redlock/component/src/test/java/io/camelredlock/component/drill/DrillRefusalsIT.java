@@ -86,7 +86,8 @@ final class DrillRefusalsIT {
     @Test
     @Tag("thorough")
     void aReaderThatHidesRepetitions() {
-        LeaderChangeDrill drill = new LeaderChangeDrill(bench::sound, bench.source::add, () -> Set.copyOf(bench.target));
+        LeaderChangeDrill drill =
+                new LeaderChangeDrill(bench::sound, bench.source::add, () -> Set.copyOf(bench.target));
 
         assertThatThrownBy(drill::run).hasMessageContaining("returned a Set");
     }
@@ -148,9 +149,15 @@ final class DrillRefusalsIT {
     void badSettings() {
         LeaderChangeDrill drill = bench.drill(bench::sound);
 
-        assertThatIllegalArgumentException().isThrownBy(() -> drill.interval(Duration.ZERO)).withMessageStartingWith("interval");
-        assertThatIllegalArgumentException().isThrownBy(() -> drill.patience(Duration.ZERO)).withMessageStartingWith("patience");
-        assertThatIllegalArgumentException().isThrownBy(() -> drill.tolerate(Fault.MISSING, -1)).withMessageStartingWith("maximum");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> drill.interval(Duration.ZERO))
+                .withMessageStartingWith("interval");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> drill.patience(Duration.ZERO))
+                .withMessageStartingWith("patience");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> drill.tolerate(Fault.MISSING, -1))
+                .withMessageStartingWith("maximum");
     }
 
     private void assertRefused(LeaderChangeDrill drill, String cause) {

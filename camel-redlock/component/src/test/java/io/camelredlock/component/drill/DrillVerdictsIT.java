@@ -73,8 +73,7 @@ final class DrillVerdictsIT {
             cluster.setNodes(nodes);
             Main main = new Main();
             main.bind("cluster", cluster);
-            main.configure()
-                    .addLambdaRouteBuilder(routes -> store(routes.from("master:inbox:file:" + inbox), bench));
+            main.configure().addLambdaRouteBuilder(routes -> store(routes.from("master:inbox:file:" + inbox), bench));
             main.start();
             bench.contexts.add(main.getCamelContext());
             return new Member(main.getCamelContext(), main::stop);
@@ -94,7 +93,8 @@ final class DrillVerdictsIT {
     }
 
     private static void store(RouteDefinition route, DrillBench bench) {
-        route.process(exchange -> bench.target.add(Integer.valueOf(exchange.getMessage().getBody(String.class))));
+        route.process(exchange ->
+                bench.target.add(Integer.valueOf(exchange.getMessage().getBody(String.class))));
     }
 
     private void assertSound(DrillBench bench, Path inbox, Starter starter) throws Exception {
@@ -117,30 +117,39 @@ final class DrillVerdictsIT {
         LeaderChangeDrill drill = bench.drill(nodes -> {
             boolean faulty = bench.contexts.isEmpty();
             AtomicInteger terms = new AtomicInteger();
-            return bench.member(nodes, routes -> polls(routes).process(exchange -> {
-                int term = terms.addAndGet(beginsTerm(exchange) ? 1 : 0);
-                if (!faulty || term != 2) {
-                    bench.moveAll();
-                }
-            }));
+            return bench.member(
+                    nodes,
+                    routes -> polls(routes).process(exchange -> {
+                        int term = terms.addAndGet(beginsTerm(exchange) ? 1 : 0);
+                        if (!faulty || term != 2) {
+                            bench.moveAll();
+                        }
+                    }));
         });
 
         assertThatThrownBy(drill.tolerate(MISSING)::run)
-                .hasMessageContainingAll("new leader: ok", "second term: STANDSTILL for 10000 ms; MISSING", "no leader: ok")
+                .hasMessageContainingAll(
+                        "new leader: ok", "second term: STANDSTILL for 10000 ms; MISSING", "no leader: ok")
                 .hasMessageFindingMatch(" 0 never arrived, and [1-9]\\d+ arrived too late");
         bench.assertNothingRuns();
     }
 
     private void lostItem(DrillBench bench) {
-        LeaderChangeDrill drill = bench.drill(atTerm(bench, 4, () -> bench.source.remove(bench.source.stream().skip(10).findFirst().orElseThrow())));
+        LeaderChangeDrill drill = bench.drill(atTerm(
+                bench,
+                4,
+                () -> bench.source.remove(
+                        bench.source.stream().skip(10).findFirst().orElseThrow())));
 
         assertThatThrownBy(drill::run)
-                .hasMessageContainingAll("The route failed the drill.", "second term: ok", "no leader: MISSING 1 (item ")
+                .hasMessageContainingAll(
+                        "The route failed the drill.", "second term: ok", "no leader: MISSING 1 (item ")
                 .hasMessageContainingAll("deployment: ok", " 1 never arrived");
     }
 
     private void toleratedRepetitions(DrillBench bench) throws Exception {
-        Report report = repeatsTwoAtNewLeader(bench).tolerate(REPEATED, NEW_LEADER, 2).run();
+        Report report =
+                repeatsTwoAtNewLeader(bench).tolerate(REPEATED, NEW_LEADER, 2).run();
 
         assertThat(List.of(NO_CHANGE, NEW_LEADER, SECOND_TERM, NO_LEADER, DEPLOYMENT))
                 .map(event -> report.count(REPEATED, event))
@@ -156,7 +165,9 @@ final class DrillVerdictsIT {
     }
 
     private void repetitionsElsewhere(DrillBench bench) {
-        assertThatThrownBy(repeatsTwoAtNewLeader(bench).tolerate(REPEATED, DEPLOYMENT).tolerate(MISSING)::run)
+        assertThatThrownBy(repeatsTwoAtNewLeader(bench)
+                        .tolerate(REPEATED, DEPLOYMENT)
+                        .tolerate(MISSING)::run)
                 .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1)\n");
     }
 
@@ -167,12 +178,14 @@ final class DrillVerdictsIT {
     /** The terms of all members count together, from 1. */
     private static Starter atTerm(DrillBench bench, int term, Runnable fault) {
         AtomicInteger terms = new AtomicInteger();
-        return nodes -> bench.member(nodes, routes -> polls(routes).process(exchange -> {
-            if (beginsTerm(exchange) && terms.incrementAndGet() == term) {
-                fault.run();
-            }
-            bench.moveAll();
-        }));
+        return nodes -> bench.member(
+                nodes,
+                routes -> polls(routes).process(exchange -> {
+                    if (beginsTerm(exchange) && terms.incrementAndGet() == term) {
+                        fault.run();
+                    }
+                    bench.moveAll();
+                }));
     }
 
     private static RouteDefinition polls(RouteBuilder routes) {

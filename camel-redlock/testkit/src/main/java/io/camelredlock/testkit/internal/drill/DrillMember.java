@@ -71,7 +71,8 @@ public final class DrillMember implements AutoCloseable {
     }
 
     private List<String> leaders() throws Exception {
-        return ofEachView(view -> view.getLeader().map(CamelClusterMember::getId).orElse(""));
+        return ofEachView(
+                view -> view.getLeader().map(CamelClusterMember::getId).orElse(""));
     }
 
     private List<String> ids() throws Exception {
@@ -128,7 +129,9 @@ public final class DrillMember implements AutoCloseable {
             hung.setStackTrace(thread.getStackTrace());
             stop.cancel(true);
             throw new AssertionError(
-                    "A member has not stopped after " + LONGEST_STOP.toSeconds() + " s. The cause shows where it hangs.", hung);
+                    "A member has not stopped after " + LONGEST_STOP.toSeconds()
+                            + " s. The cause shows where it hangs.",
+                    hung);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt(); // the stop goes on, on its own thread
         }

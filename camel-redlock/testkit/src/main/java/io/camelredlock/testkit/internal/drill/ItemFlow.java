@@ -35,7 +35,8 @@ public final class ItemFlow implements AutoCloseable {
     public record Faults(int standstills, BitSet missing, BitSet repeated) {
 
         public Faults plus(Faults later) {
-            return new Faults(standstills + later.standstills, union(missing, later.missing), union(repeated, later.repeated));
+            return new Faults(
+                    standstills + later.standstills, union(missing, later.missing), union(repeated, later.repeated));
         }
 
         private static BitSet union(BitSet first, BitSet second) {
@@ -159,7 +160,8 @@ public final class ItemFlow implements AutoCloseable {
         try {
             feed.get(50, MILLISECONDS);
         } catch (ExecutionException failure) {
-            throw new AssertionError("The sender failed at item " + sent + ": " + failure.getMessage(), failure.getCause());
+            throw new AssertionError(
+                    "The sender failed at item " + sent + ": " + failure.getMessage(), failure.getCause());
         } catch (TimeoutException expected) {
             // The feed ends only by a failure.
         }
