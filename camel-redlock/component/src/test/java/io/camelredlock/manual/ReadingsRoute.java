@@ -12,7 +12,8 @@ public class ReadingsRoute extends RouteBuilder {
         RedlockLeadershipPolicy policy = new RedlockLeadershipPolicy();
         policy.setStopConsumerFirst(true);
 
-        from("master:meters:paho:readings?brokerUrl={{broker}}&clientId=billing&cleanSession=false&qos=1")
+        from("master:meters:paho-mqtt5:readings?brokerUrl={{broker}}&clientId=billing&cleanStart=false&qos=1"
+                        + "&sessionExpiryInterval=86400&manualAcksEnabled=true")
                 .routePolicy(policy)
                 .to("bean:check")
                 .to("bean:store");

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the subscribers of the manual on real brokers. The leader resigns, stops and is paused, each time amid a backlog. */
 @Tag("slow")
@@ -37,16 +39,15 @@ final class SubscriberIT extends TwoMembers {
     private final List<String> sent = new ArrayList<>();
     private final List<String> stored = new CopyOnWriteArrayList<>();
 
-    @Test
-    void aDurableMqttSessionLosesNoMessage(@TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aDurableMqttSessionLosesNoMessage(MqttSample sample, @TempDir Path folder) throws Exception {
         assumeTrue(Mosquitto.binary().isPresent(), "needs mosquitto");
         try (Mosquitto broker = new Mosquitto(folder)) {
-            for (TestMember member : List.of(a, b)) {
-                member.context.getPropertiesComponent().addInitialProperty("broker", broker.subscriberUrl());
-                member.route(new ReadingsRoute());
-            }
+            sample.addTo(a, broker);
+            sample.addTo(b, broker);
 
-            changeLeaders("paho:readings?qos=1&brokerUrl=" + broker.publisherUrl());
+            changeLeaders("paho:readings?qos=1&brokerUrl=" + broker.url());
         }
 
         assertThat(stored).containsAll(sent);

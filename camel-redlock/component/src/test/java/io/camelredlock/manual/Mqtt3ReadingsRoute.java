@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import org.apache.camel.builder.RouteBuilder;
+
+/** Stores the readings of an MQTT 3 topic on the leader of "meters". */
+public class Mqtt3ReadingsRoute extends RouteBuilder {
+
+    @Override
+    public void configure() {
+        RedlockLeadershipPolicy policy = new RedlockLeadershipPolicy();
+        policy.setStopConsumerFirst(true);
+
+        from("master:meters:paho:readings?brokerUrl={{broker}}&clientId=billing&cleanSession=false&qos=1")
+                .routePolicy(policy)
+                .to("bean:check")
+                .to("bean:store");
+    }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.camel.Consumer;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Processor;
+import org.apache.camel.component.paho.PahoComponent;
+import org.apache.camel.component.paho.PahoConsumer;
+import org.apache.camel.component.paho.PahoEndpoint;
+import org.apache.camel.spi.annotations.Component;
+import org.eclipse.paho.client.mqttv3.MqttClient;
+import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
+import org.eclipse.paho.client.mqttv3.MqttException;
+import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
+
+/** Camel's paho:, but a consumer connects only after it has set its callback. */
+@Component("paho")
+public class Mqtt3Subscriber extends PahoComponent {
+
+    @Override
+    protected Endpoint createEndpoint(String uri, String topic, Map<String, Object> options) throws Exception {
+        Endpoint endpoint =
+                new PahoEndpoint(uri, topic, this, getConfiguration().copy()) {
+                    @Override
+                    public Consumer createConsumer(Processor steps) throws Exception {
+                        Consumer consumer = new Subscription(this, steps, createMqttConnectOptions(getConfiguration()));
+                        configureConsumer(consumer);
+                        return consumer;
+                    }
+                };
+        setProperties(endpoint, options);
+        return endpoint;
+    }
+
+    private static class Subscription extends PahoConsumer {
+
+        private final MqttConnectOptions options;
+        private ScheduledExecutorService watch;
+
+        Subscription(Endpoint endpoint, Processor steps, MqttConnectOptions options) {
+            super(endpoint, steps);
+            this.options = options;
+            options.setAutomaticReconnect(false); // Paho would also reconnect on a follower
+            options.setMqttVersion(MqttConnectOptions.MQTT_VERSION_3_1_1); // or it would try again with 3.1
+        }
+
+        @Override
+        protected void doStart() throws Exception {
+            subscribeAnew();
+            watch = Executors.newSingleThreadScheduledExecutor();
+            var unused = watch.scheduleWithFixedDelay(this::reconnect, 5, 5, TimeUnit.SECONDS);
+        }
+
+        private void subscribeAnew() throws Exception {
+            var settings = getEndpoint().getConfiguration();
+            setClient(new MqttClient(settings.getBrokerUrl(), settings.getClientId(), new MemoryPersistence()) {
+                @Override
+                public void subscribe(String topic, int qos) throws MqttException {
+                    try {
+                        aClient.connect(options).waitForCompletion(options.getConnectionTimeout() * 1000L);
+                    } catch (MqttException failed) {
+                        disconnectForcibly(0, 0, false);
+                        throw failed;
+                    }
+                    super.subscribe(topic, qos);
+                }
+            });
+            super.doStart(); // sets the callback, and then subscribes
+        }
+
+        private void reconnect() {
+            lock.lock();
+            try {
+                if (isStarted() && !getClient().isConnected()) {
+                    subscribeAnew();
+                }
+            } catch (Exception failed) {
+                handleException("Cannot reconnect to the broker", failed);
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Override
+        protected void doStop() throws Exception {
+            if (watch != null) {
+                watch.shutdown();
+            }
+            MqttClient client = getClient();
+            super.doStop();
+            if (client != null && client.isConnected()) {
+                client.disconnect();
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.camel.Consumer;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Processor;
+import org.apache.camel.component.paho.mqtt5.PahoMqtt5Component;
+import org.apache.camel.component.paho.mqtt5.PahoMqtt5Consumer;
+import org.apache.camel.component.paho.mqtt5.PahoMqtt5Endpoint;
+import org.apache.camel.spi.annotations.Component;
+import org.eclipse.paho.mqttv5.client.IMqttToken;
+import org.eclipse.paho.mqttv5.client.MqttClient;
+import org.eclipse.paho.mqttv5.client.MqttConnectionOptions;
+import org.eclipse.paho.mqttv5.client.persist.MemoryPersistence;
+import org.eclipse.paho.mqttv5.common.MqttException;
+
+/** Camel's paho-mqtt5:, but a consumer connects only after it has set its callback. */
+@Component("paho-mqtt5")
+public class Mqtt5Subscriber extends PahoMqtt5Component {
+
+    @Override
+    protected Endpoint createEndpoint(String uri, String topic, Map<String, Object> options) throws Exception {
+        Endpoint endpoint =
+                new PahoMqtt5Endpoint(uri, topic, this, getConfiguration().copy()) {
+                    @Override
+                    public Consumer createConsumer(Processor steps) throws Exception {
+                        Consumer consumer = new Subscription(this, steps, createMqttConnectionOptions());
+                        configureConsumer(consumer);
+                        return consumer;
+                    }
+                };
+        setProperties(endpoint, options);
+        return endpoint;
+    }
+
+    private static class Subscription extends PahoMqtt5Consumer {
+
+        private final MqttConnectionOptions options;
+        private ScheduledExecutorService watch;
+
+        Subscription(Endpoint endpoint, Processor steps, MqttConnectionOptions options) {
+            super(endpoint, steps);
+            this.options = options;
+            options.setAutomaticReconnect(false); // Paho would also reconnect on a follower
+        }
+
+        @Override
+        protected void doStart() throws Exception {
+            subscribeAnew();
+            watch = Executors.newSingleThreadScheduledExecutor();
+            var unused = watch.scheduleWithFixedDelay(this::reconnect, 5, 5, TimeUnit.SECONDS);
+        }
+
+        private void subscribeAnew() throws Exception {
+            var settings = getEndpoint().getConfiguration();
+            setClient(new MqttClient(settings.getBrokerUrl(), settings.getClientId(), new MemoryPersistence()) {
+                @Override
+                public IMqttToken subscribe(String topic, int qos) throws MqttException {
+                    setManualAcks(settings.isManualAcksEnabled());
+                    try {
+                        aClient.connect(options).waitForCompletion(options.getConnectionTimeout() * 1000L);
+                    } catch (MqttException failed) {
+                        disconnectForcibly(0, 0, false);
+                        throw failed;
+                    }
+                    return aClient.subscribe(topic, qos); // does not wait behind the backlog
+                }
+            });
+            super.doStart(); // sets the callback, and then subscribes
+        }
+
+        private void reconnect() {
+            lock.lock();
+            try {
+                if (isStarted() && !getClient().isConnected()) {
+                    subscribeAnew();
+                }
+            } catch (Exception failed) {
+                handleException("Cannot reconnect to the broker", failed);
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Override
+        protected void doStop() throws Exception {
+            if (watch != null) {
+                watch.shutdown();
+            }
+            MqttClient client = getClient();
+            super.doStop();
+            setClient(client); // running exchanges acknowledge through it
+            if (client != null && client.isConnected()) {
+                client.disconnect();
+            }
+        }
+    }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import io.camelredlock.component.fixture.Mosquitto;
+import io.camelredlock.component.fixture.TestMember;
+import org.apache.camel.CamelContext;
+
+/** The two MQTT subscribers of the manual. Their routes need the beans "check" and "store". */
+public enum MqttSample {
+    MQTT_5,
+    MQTT_3;
+
+    public TestMember addTo(TestMember member, Mosquitto broker) throws Exception {
+        CamelContext context = member.context;
+        context.getPropertiesComponent().addInitialProperty("broker", broker.url());
+        if (this == MQTT_5) {
+            context.getRegistry().bind("paho-mqtt5", new Mqtt5Subscriber());
+            return member.route(new ReadingsRoute());
+        }
+        context.getRegistry().bind("paho", new Mqtt3Subscriber());
+        return member.route(new Mqtt3ReadingsRoute());
+    }
+}
