@@ -38,7 +38,7 @@ record Snippet(String comment, String language, String code) {
         return withoutPreamble(lines(code)).equals(withoutPreamble(source()));
     }
 
-    private List<String> source() {
+    List<String> source() {
         Matcher named = SOURCE.matcher(comment);
         if (!named.find() || !RUNS.matcher(named.group(1)).matches()) {
             return List.of();

@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import io.camelredlock.component.RedlockComponent;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.slf4j.Logger;
@@ -25,8 +26,10 @@ final class PropertyCheckAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(PropertyCheckAutoConfiguration.class);
 
-    /** The only property with the short prefix that the component reads. */
+    /** The component reads only these properties with the short prefix. */
     private static final String JTA_TIMEOUT = "camel.redlock.jta-timeout";
+
+    private static final Pattern ACKNOWLEDGED = Pattern.compile("(?i)camel[._]redlock[._]acknowledged[._].+");
 
     private PropertyCheckAutoConfiguration() {}
 
@@ -54,6 +57,7 @@ final class PropertyCheckAutoConfiguration {
                 || environment.containsProperty(RedlockComponentProperties.PREFIX + ".nodes[0]");
         String word = isComponent ? "component" : "cluster";
         SpringOptions.all(environment, "camel.redlock")
+                .filter(ACKNOWLEDGED.asMatchPredicate().negate())
                 .filter(name -> !Placeholders.isSame(name, JTA_TIMEOUT) && !placeholders.read(name))
                 .forEach(name -> LOG.warn(
                         "{} has no effect. Write {} instead, unless your own code reads it",

@@ -24,13 +24,23 @@ final class EditorMetadataTest {
                                 .map(option -> entry(RedlockClusterProperties.PREFIX, option)),
                         CatalogOption.ofComponent().stream()
                                 .map(option -> entry(RedlockComponentProperties.PREFIX, option)))
-                .collect(Collectors.joining(",\n  ", "{\"properties\": [\n  ", "\n]}\n"));
+                .collect(Collectors.joining(",\n  ", "{\"properties\": [\n  ", ",\n  " + acknowledged() + "\n]}\n"));
         boolean upToDate = Files.readAllLines(FILE).equals(expected.lines().toList());
         if (!upToDate) {
             Files.writeString(FILE, expected);
         }
 
         assertThat(upToDate).as("%s was rewritten: commit it", FILE).isTrue();
+    }
+
+    private static String acknowledged() {
+        JsonObject entry = new JsonObject();
+        entry.put("name", "camel.redlock.acknowledged");
+        entry.put("type", "java.util.Map<java.lang.String,java.util.List<java.lang.String>>");
+        entry.put(
+                "description",
+                "The ids of the findings that you accept, by the id of their route or of its partitions' template.");
+        return entry.toJson();
     }
 
     private static String entry(String prefix, CatalogOption option) {

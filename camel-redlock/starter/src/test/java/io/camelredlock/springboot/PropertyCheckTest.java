@@ -80,8 +80,9 @@ final class PropertyCheckTest {
 
     @Test
     void aShortPrefixIsRightIfSomethingReadsIt(CapturedOutput log) {
-        withVariables(Map.of("CAMEL_REDLOCK_PASSWORD", "sesame"))
+        withVariables(Map.of("CAMEL_REDLOCK_PASSWORD", "sesame", "CAMEL_REDLOCK_ACKNOWLEDGED_INBOX", "pre-move"))
                 .withPropertyValues(
+                        "camel.redlock.acknowledged.auditNotes[0]=open-groups",
                         "camel.redlock.nodes=embedded",
                         "camel.cluster.redlock.nodes=${camel.redlock.nodes}",
                         "camel.cluster.redlock.password={{camel.redlock.password}}",

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.outline.Risk;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.camel.Route;
@@ -19,6 +20,7 @@ final class CheckedRoute {
 
     private final Acknowledgements acknowledgements;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isAdded = new AtomicBoolean();
     private volatile @Nullable Set<FindingId> acknowledged;
 
     /** Replaced as a whole, so that a check which began before a change cannot store its outdated result. */
@@ -39,6 +41,11 @@ final class CheckedRoute {
             present.set(found);
         }
         return found;
+    }
+
+    /** Notes that Camel has added the route. False if it has done so before. */
+    boolean markAdded() {
+        return !isAdded.getAndSet(true);
     }
 
     void forgetRisks() {

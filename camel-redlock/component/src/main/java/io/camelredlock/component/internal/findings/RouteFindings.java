@@ -9,13 +9,12 @@ import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -49,7 +48,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
     private final RouteOutlines outlines;
     private final Acknowledgements acknowledgements;
     private final List<Check> ofEveryRoute = new CopyOnWriteArrayList<>(Checks.OF_EVERY_ROUTE);
-    private final Map<Route, CheckedRoute> routes = new ConcurrentHashMap<>();
+    private final Map<String, CheckedRoute> routes = new ConcurrentSkipListMap<>();
     private final AtomicBoolean hasChanged = new AtomicBoolean();
     private final AtomicBoolean hasWarnedOfPool = new AtomicBoolean();
     private final AtomicBoolean hasAdvised = new AtomicBoolean();
@@ -73,7 +72,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
             context.getCamelContextExtension().addContextPlugin(RouteFindings.class, findings);
             context.addLifecycleStrategy(findings);
         }
-        context.getRoutes().forEach(findings::follow);
+        findings.followKnownRoutes();
         return findings;
     }
 
@@ -107,9 +106,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
             forgetResults();
         }
         Map<String, RouteFinding> found = new TreeMap<>();
-        List<CheckedRoute> all = new ArrayList<>(routes.values());
-        all.sort(Comparator.comparing(checked -> checked.route.getRouteId()));
-        for (CheckedRoute checked : all) {
+        for (CheckedRoute checked : routes.values()) {
             for (Risk risk : checked.risks(this::check)) {
                 subjectOf(risk, checked)
                         .filter(subject -> subject.acknowledged().contains(risk.id()) == acknowledged)
@@ -119,19 +116,28 @@ public final class RouteFindings extends LifecycleStrategySupport {
         return Optional.of(List.copyOf(found.values()));
     }
 
+    /** A supervising controller adds a route only when it starts that, so the context does not list the routes of its start. */
+    @Override
+    public void onRouteContextCreate(Route route) {
+        if (!context.isStarted()) {
+            follow(route);
+        }
+    }
+
     @Override
     public void onContextStarted(CamelContext camel) {
-        List<Route> all = camel.getRoutes();
-        all.forEach(this::follow);
+        followKnownRoutes();
+        outlines.onRoutesAdd(
+                routes.values().stream().map(checked -> checked.route).toList());
         forgetResults();
-        known(all).forEach(checked -> checked.risks(this::check));
+        routes.values().forEach(checked -> checked.risks(this::check));
     }
 
     /** Camel also calls this each time that it starts a route again. */
     @Override
     public void onRoutesAdd(Collection<Route> added) {
         for (Route route : added) {
-            if (follow(route) && canList()) {
+            if (follow(route).markAdded() && canList()) {
                 hasChanged.set(true);
                 List<Route> concerned = new ArrayList<>(List.of(route));
                 concerned.addAll(outlines.links().sendersTo(route));
@@ -143,17 +149,29 @@ public final class RouteFindings extends LifecycleStrategySupport {
 
     @Override
     public void onRoutesRemove(Collection<Route> removed) {
-        removed.forEach(routes::remove);
+        known(removed).forEach(checked -> routes.remove(checked.route.getRouteId(), checked));
         hasChanged.set(true);
     }
 
-    /** Returns false if the route is known already. */
-    private boolean follow(Route route) {
-        return routes.putIfAbsent(route, new CheckedRoute(route, acknowledgements)) == null;
+    /** Camel 4.14 loads no plugins, so it may have created routes before it had this listener. */
+    private void followKnownRoutes() {
+        context.getRoutes().forEach(this::follow);
+        if (canList()) {
+            context.getRouteController().getControlledRoutes().forEach(this::follow);
+        }
     }
 
-    private Stream<CheckedRoute> known(List<Route> some) {
-        return some.stream().flatMap(route -> Stream.ofNullable(routes.get(route)));
+    private CheckedRoute follow(Route route) {
+        return routes.merge(
+                route.getRouteId(),
+                new CheckedRoute(route, acknowledgements),
+                (old, fresh) -> old.route.equals(route) ? old : fresh);
+    }
+
+    private Stream<CheckedRoute> known(Collection<Route> some) {
+        return some.stream()
+                .flatMap(route -> Stream.ofNullable(routes.get(route.getRouteId()))
+                        .filter(checked -> checked.route.equals(route)));
     }
 
     /** Empty if the route that is at risk has been removed. */

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.findings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.fixture.DeadNodes;
+import io.camelredlock.component.fixture.Findings;
+import io.camelredlock.component.internal.findings.RouteFindings;
+import java.lang.management.ManagementFactory;
+import java.util.Collection;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
+import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Allocated bytes stand for the work of the checks, because load does not change them. */
+@Tag("slow")
+@Tag("lengthy")
+final class CostOfChecksTest {
+
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aThousandRoutesCostAtMostFifteenTimesAHundred(boolean isRunning) throws Exception {
+        allocated(20, isRunning); // loads the classes
+
+        double ratio = (double) allocated(1_000, isRunning) / allocated(100, isRunning);
+
+        System.out.println("Checking 1,000 routes allocates " + ratio + " times as much as checking 100");
+        assertThat(ratio).isBetween(5.0, 15.0);
+    }
+
+    private static long allocated(int routes, boolean isRunning) throws Exception {
+        try (CamelContext context = new DefaultCamelContext(false)) {
+            context.disableJMX();
+            context.setAutoStartup(false);
+            context.build();
+            RedlockClusterService service = new RedlockClusterService();
+            service.setNodes(DeadNodes.dead(1));
+            context.addService(service);
+            AtomicLong bytes = new AtomicLong();
+            int place = context.getLifecycleStrategies().indexOf(RouteFindings.of(context));
+            context.getLifecycleStrategies().add(place + 1, new Meter(bytes, 1));
+            context.getLifecycleStrategies().add(place, new Meter(bytes, -1));
+            if (isRunning) {
+                context.start();
+            }
+            RouteBuilder.addRoutes(context, r -> addRoutes(r, routes / 4));
+            context.start();
+            assertThat(Findings.of(context))
+                    .hasSizeGreaterThanOrEqualTo(routes / 2)
+                    .noneMatch(found -> found.endsWith("unchecked"));
+            return bytes.get();
+        }
+    }
+
+    /** Each group has calls, a queue, a lock and findings, and all share one called route. */
+    private static void addRoutes(RouteBuilder r, int groups) throws Exception {
+        r.from("direct:shared").to("redlock:shared");
+        for (int i = 0; i < groups; i++) {
+            r.from("master:n:timer:" + i).to("seda:" + i).to("direct:shared");
+            r.from("seda:" + i)
+                    .routePolicy(ClusteredRoutePolicy.forNamespace("n"))
+                    .to("direct:called" + i);
+            r.from("direct:called" + i)
+                    .routePolicy(ClusteredRoutePolicy.forNamespace("n"))
+                    .to("direct:groups" + i);
+            r.from("direct:groups" + i)
+                    .to("redlock:job?operation=tryAcquire")
+                    .aggregate(r.body(), AggregationStrategies.useLatest())
+                    .completionSize(2)
+                    .stop();
+        }
+    }
+
+    /** Camel calls its listeners in their order, so one before the checks and one after them leave the difference. */
+    private static final class Meter extends LifecycleStrategySupport {
+
+        private final AtomicLong bytes;
+        private final int sign;
+
+        Meter(AtomicLong bytes, int sign) {
+            this.bytes = bytes;
+            this.sign = sign;
+        }
+
+        @Override
+        public void onContextStarted(CamelContext context) {
+            bytes.addAndGet(sign * THREADS.getCurrentThreadAllocatedBytes());
+        }
+
+        @Override
+        public void onRoutesAdd(Collection<Route> routes) {
+            bytes.addAndGet(sign * THREADS.getCurrentThreadAllocatedBytes());
+        }
+    }
+}
