@@ -503,7 +503,7 @@
           <version>${spring-boot.version}</version>
           <scope>test</scope>
         </dependency>
-        <!-- Only the tests of the endpoint use these: see UnaskedAutoConfigurations. WebFlux runs on Tomcat. -->
+        <!-- Only the tests of the endpoint use these: see UnaskedAutoConfigurations. -->
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-security</artifactId>
@@ -515,12 +515,6 @@
           <artifactId>spring-boot-starter-webflux</artifactId>
           <version>${spring-boot.version}</version>
           <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-starter-reactor-netty</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -786,7 +780,7 @@
           <version>${spring-boot.version}</version>
           <scope>test</scope>
         </dependency>
-        <!-- Only the tests of the endpoint use these: see UnaskedAutoConfigurations. WebFlux runs on Tomcat. -->
+        <!-- Only the tests of the endpoint use these: see UnaskedAutoConfigurations. -->
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-security</artifactId>
@@ -798,12 +792,6 @@
           <artifactId>spring-boot-starter-webflux</artifactId>
           <version>${spring-boot.version}</version>
           <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-starter-reactor-netty</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>

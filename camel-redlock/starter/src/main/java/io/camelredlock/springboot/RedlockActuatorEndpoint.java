@@ -25,6 +25,21 @@ import org.springframework.util.StringUtils;
 @WebEndpoint(id = "redlock")
 final class RedlockActuatorEndpoint {
 
+    /** Each gets a {@linkplain FixedPaths fixed path}. Without Spring MVC, an operation that is missing here answers 404. */
+    static final List<String> OPERATIONS = List.of(
+            "holder",
+            "locks",
+            "pauseStatus",
+            "free",
+            "resign",
+            "abandon",
+            "disable",
+            "enable",
+            "runAgain",
+            "pause",
+            "resume",
+            "relay");
+
     private static final int DEFAULT_LIMIT = 100;
     private static final int FORBIDDEN = 403;
     private static final int CONFLICT = 409;
@@ -147,7 +162,7 @@ final class RedlockActuatorEndpoint {
         }
     }
 
-    private static WebEndpointResponse<Map<String, Object>> replacedOperation() {
+    static WebEndpointResponse<Map<String, Object>> replacedOperation() {
         return error(
                 WebEndpointResponse.STATUS_BAD_REQUEST,
                 "The path alone chooses the operation. Remove the parameter operation from the request.");

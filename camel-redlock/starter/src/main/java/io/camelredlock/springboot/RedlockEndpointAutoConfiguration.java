@@ -3,13 +3,11 @@ package io.camelredlock.springboot;
 
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** Adds the actuator endpoint {@code redlock}. Spring Boot serves it only if the application exposes it. */
@@ -25,15 +23,5 @@ final class RedlockEndpointAutoConfiguration {
     @Bean
     RedlockActuatorEndpoint redlockActuatorEndpoint(CamelContext context, RedlockEndpointProperties properties) {
         return new RedlockActuatorEndpoint(context, properties.allowActions());
-    }
-
-    @Bean
-    SmartInitializingSingleton redlockUncheckedPathAdvice(
-            ApplicationContext spring, RedlockEndpointProperties properties) {
-        return () -> {
-            if (properties.allowActions()) {
-                MvcRequest.logIfUnchecked(spring);
-            }
-        };
     }
 }

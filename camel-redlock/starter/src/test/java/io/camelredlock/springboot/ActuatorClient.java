@@ -9,13 +9,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import org.apache.camel.util.json.JsonObject;
 import org.apache.camel.util.json.Jsoner;
 import org.springframework.context.ApplicationContext;
 
 /** Calls the endpoint {@code redlock} of an application, as an operator does. */
-record ActuatorClient(String port) {
+record ActuatorClient(String port, String root, Map<String, String> headers) {
+
+    ActuatorClient(String port) {
+        this(port, "/actuator/redlock", Map.of());
+    }
 
     ActuatorClient(ApplicationContext application) {
         this(application.getEnvironment().getRequiredProperty("local.server.port"));
@@ -28,6 +33,15 @@ record ActuatorClient(String port) {
     }
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    ActuatorClient at(String otherRoot) {
+        return new ActuatorClient(port, otherRoot, headers);
+    }
+
+    ActuatorClient as(String user, String password) {
+        String login = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        return new ActuatorClient(port, root, Map.of("Authorization", "Basic " + login));
+    }
 
     Reply get(String path) throws IOException, InterruptedException {
         return send(request(path));
@@ -62,7 +76,9 @@ record ActuatorClient(String port) {
     }
 
     HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/redlock" + path));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + root + path));
+        headers.forEach(request::header);
+        return request;
     }
 
     Reply send(HttpRequest.Builder request) throws IOException, InterruptedException {

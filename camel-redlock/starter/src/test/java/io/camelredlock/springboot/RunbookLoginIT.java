@@ -62,7 +62,7 @@ final class RunbookLoginIT {
     void onlyOperatorsAct(boolean hasManagementPort) throws Exception {
         try (WebMember member = new WebMember(
                 redis,
-                classPathWithSample(),
+                classPathWithSample(""),
                 hasManagementPort,
                 "spring.main.sources=" + PACKAGE + "SecurityConfiguration," + PACKAGE + "Shop",
                 "management.endpoint.health.probes.enabled=true",
@@ -87,6 +87,27 @@ final class RunbookLoginIT {
             await().atMost(PATIENCE).until(guide::checkPasses);
             assertStatus(actuator + "/redlock/disable -d name=orders", 415);
             assertThat(followRunbook(member)).contains("\"state\":\"paused\"", "HTTP, user ann");
+        }
+    }
+
+    @Test
+    void propertiesMakeOneOperatorAndAPublicPathNeedsARule() throws Exception {
+        try (WebMember member = new WebMember(
+                redis,
+                classPathWithSample("requests.requestMatchers(\"/public/**\").permitAll();"),
+                true,
+                "spring.main.sources=" + PACKAGE + "SecurityConfiguration",
+                "spring.security.user.name=ann",
+                "spring.security.user.password=secret",
+                "spring.security.user.roles=OPERATOR")) {
+            String application = "127.0.0.1:" + member.serverPort();
+            assertStatus(application + "/public/absent", 404);
+            assertStatus(application + "/absent", 401);
+
+            logIn("ann");
+            assertStatus(application + "/actuator/redlock/pause" + PAUSE, 403);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertStatus(actuatorOf(member) + "/redlock/pause" + PAUSE, 200));
         }
     }
 
@@ -119,8 +140,10 @@ final class RunbookLoginIT {
     }
 
     /** Compiles the sample for this Spring Boot, with the import that the manual names for it. */
-    private String classPathWithSample() throws IOException {
-        String source = Files.readString(Path.of(SAMPLE, "SecurityConfiguration.java"));
+    private String classPathWithSample(String ownRule) throws IOException {
+        String lastRule = "requests.anyRequest().authenticated();";
+        String source =
+                Files.readString(Path.of(SAMPLE, "SecurityConfiguration.java")).replace(lastRule, ownRule + lastRule);
         if (!SpringBootVersion.getVersion().startsWith("3.")) {
             source = source.replace(
                     "actuate.autoconfigure.security.servlet", "security.autoconfigure.actuate.web.servlet");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The endpoint works on each of Spring Boot's web stacks, and either checks the path or says that it cannot. */
 @Tag("slow")
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class WebStacksIT {
 
     private static final String ADVICE = "Protect the whole endpoint with one rule";
+    private static final String ACTIONS_OFF = "management.endpoint.redlock.allow-actions=false";
     private static final Map<String, String> ORDERS = Map.of("name", "orders");
 
     @AutoClose
@@ -50,38 +52,172 @@ final class WebStacksIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "WebFlux, webmvc|jersey, reactive, false",
-        "WebFlux beside the jar of MVC, jersey, reactive, true",
+        "WebFlux on Netty, webmvc|jersey|tomcat, reactive, false",
+        "WebFlux on Tomcat beside the jar of MVC, jersey, reactive, true",
         "Jersey, webmvc|webflux, servlet, false",
         "Jersey on a management port, webmvc|webflux, servlet, true"
     })
-    void theOtherStacksWorkAndAdviseOneRule(String stack, String absent, String type, boolean hasManagementPort)
+    void onTheOtherStacksThePathAloneChooses(String stack, String absent, String type, boolean hasManagementPort)
             throws Exception {
         try (WebMember member = start(absent, hasManagementPort, "spring.main.web-application-type=" + type)) {
-            assertWorks(member.endpoint());
+            assertThePathAloneChooses(member.endpoint());
+            assertServesEveryOperation(member.endpoint());
+            assertLinks(member.endpoint(), "/actuator");
 
-            assertThat(member.log)
-                    .as(stack)
-                    .filteredOn(line -> line.contains(ADVICE))
-                    .hasSize(1);
+            assertWorks(member.endpoint());
+            assertThat(member.log).as(stack).noneMatch(line -> line.contains(ADVICE));
         }
     }
 
     @Test
-    void withoutActionsTheStartIsSilent() throws Exception {
-        try (WebMember member = start("webmvc|jersey", false, "management.endpoint.redlock.allow-actions=false")) {
+    void withoutActionsTheStartIsSilentAndAReadKeepsItsPath() throws Exception {
+        try (WebMember member = start("webmvc|jersey", false, ACTIONS_OFF)) {
             assertThat(member.endpoint().post("/disable", ORDERS).status()).isEqualTo(403);
+            assertRefused(member.endpoint().get("/pauseStatus?operation=locks"));
 
             assertThat(member.log).noneMatch(line -> line.contains(ADVICE));
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void springSecurityOnNettyCanOpenSinglePaths(boolean hasManagementPort) throws Exception {
+        try (WebMember member = new WebMember(
+                redis,
+                WebMember.classPathWithout("webmvc|jersey|tomcat"),
+                hasManagementPort,
+                "spring.main.sources=" + TwoOpenPaths.class.getName(),
+                "logging.level.org.springframework.boot=info",
+                "spring.security.user.name=ann",
+                "spring.security.user.password=secret",
+                "spring.security.user.roles=OPERATOR")) {
+            ActuatorClient anybody = member.endpoint();
+            ActuatorClient operator = anybody.as("ann", "secret");
+            awaitActive(anybody);
+
+            assertThat(List.of(anybody.get(""), anybody.get("/locks"), anybody.post("/disable", ORDERS)))
+                    .extracting(Reply::status)
+                    .containsOnly(401);
+            assertRefused(anybody.get("/pauseStatus?operation=locks"));
+            assertRefused(anybody.post("/enable", Map.of("operation", "disable", "name", "orders")));
+            assertThat(anybody.post("/enable", ORDERS).status()).isEqualTo(200);
+
+            assertWorks(operator);
+            operator.post("/pause", Map.of("name", "orders", "reason", "why"));
+            assertThat(anybody.get("/pauseStatus?name=orders").json()).containsEntry("by", "HTTP, user ann");
+            assertThat(member.log).anyMatch(line -> line.contains("Netty started on port"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"webmvc|jersey|tomcat", "webmvc|webflux"})
+    void theActuatorsSettingsStillApply(String absent) throws Exception {
+        try (WebMember member = start(
+                absent,
+                false,
+                "management.endpoints.web.base-path=/manage",
+                "management.endpoints.web.path-mapping.redlock=cluster/locks",
+                "management.endpoint.redlock.access=read-only")) {
+            ActuatorClient operator = member.endpoint().at("/manage/cluster/locks");
+            awaitActive(operator);
+
+            assertRefused(operator.get("/pauseStatus?operation=locks"));
+            assertThat(operator.post("/disable", ORDERS).status()).isEqualTo(405);
+            assertThat(member.endpoint().get("/locks").status()).isEqualTo(404);
+            assertThat(operator.at("/manage").get("/health").json()).containsKey("status");
+            assertLinks(operator, "/manage");
+        }
+    }
+
+    @Test
+    void anApplicationWithItsOwnSupplierIsAdvisedOneRuleEvenWithoutActions() throws Exception {
+        try (WebMember member =
+                start("webmvc|jersey", false, ACTIONS_OFF, "spring.main.sources=" + OwnSupplier.class.getName())) {
+            awaitActive(member.endpoint());
+
+            assertThat(member.log).filteredOn(line -> line.contains(ADVICE)).hasSize(1);
+        }
+    }
+
+    private static void assertThePathAloneChooses(ActuatorClient operator) throws Exception {
+        awaitActive(operator);
+        Map<String, String> pause = Map.of("name", "orders", "reason", "why");
+        Map<String, String> namedPause = Map.of("operation", "pause", "name", "orders", "reason", "why");
+
+        assertRefused(operator.get("/pauseStatus?operation=locks"));
+        assertRefused(operator.post("/pauseStatus", namedPause));
+        assertRefused(operator.post("/enable", namedPause));
+        // The status of these depends on the stack, and Spring Boot 4.1 drops the query of a POST.
+        for (String path : List.of("/pauseStatus", "/other", "/%7Boperation%7D")) {
+            assertThat(List.of(
+                            operator.get(path + "?operation=locks"),
+                            operator.post(path + "?operation=pause", pause),
+                            operator.post(path + "?operation=pause", namedPause)))
+                    .extracting(Reply::status)
+                    .isSubsetOf(400, 404);
+        }
+
+        assertThat(operator.get("/pauseStatus?name=orders&operation=pauseStatus")
+                        .json())
+                .containsEntry("state", "active");
+        assertThat(operator.post("/enable", Map.of("operation", "enable", "name", "orders"))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    /** Takes the names from the endpoint's own help, so that an operation without a fixed path fails here. */
+    private static void assertServesEveryOperation(ActuatorClient operator) throws Exception {
+        Reply help = operator.get("/other");
+        assertThat(help.status()).isEqualTo(404);
+        String[] lists = help.json().getString("error").split("Use GET for |, and POST for |\\.", -1);
+        List<String> reads = List.of(lists[1].split(", | and ", -1));
+        List<String> actions = List.of(lists[2].split(", | and ", -1));
+        assertThat(reads).contains("holder", "locks", "pauseStatus");
+        assertThat(actions).contains("free", "relay");
+
+        for (String read : reads) {
+            assertThat(operator.get("/" + read + "?name=orders").status())
+                    .as(read)
+                    .isEqualTo(200);
+            assertThat(operator.post("/" + read, ORDERS)).isEqualTo(help);
+        }
+        for (String action : actions) {
+            assertThat(operator.post("/" + action, Map.of()).body()).as(action).contains("lacks the parameter");
+            assertThat(operator.get("/" + action + "?name=orders")).isEqualTo(help);
+        }
+    }
+
+    private static void assertLinks(ActuatorClient operator, String index) throws Exception {
+        Map<String, Map<String, Object>> links =
+                operator.at(index).get("").json().getMap("_links");
+        String root = operator.request("").build().uri().toString();
+
+        assertThat(links.keySet())
+                .contains("health")
+                .filteredOn(name -> name.matches(".*(redlock|locks).*"))
+                .hasSize(2);
+        assertThat(links.values())
+                .contains(
+                        Map.of("href", root, "templated", false),
+                        Map.of("href", root + "/{operation}", "templated", true));
+    }
+
+    private static void assertRefused(Reply reply) {
+        assertThat(reply.status()).as(reply.body()).isEqualTo(400);
+        assertThat(reply.body()).contains("The path alone");
+    }
+
+    private static void awaitActive(ActuatorClient operator) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                operator.get("/pauseStatus?name=orders").body())
+                        .contains("\"state\":\"active\""));
+    }
+
     private static void assertWorks(ActuatorClient operator) throws Exception {
         await().atMost(PATIENCE)
                 .until(() -> "leader".equals(operator.namespace().get("role")));
-        await().atMost(PATIENCE)
-                .until(() -> "active"
-                        .equals(operator.get("/pauseStatus?name=orders").json().get("state")));
+        awaitActive(operator);
         assertThat(operator.post("/disable", ORDERS).status()).isEqualTo(200);
         await().atMost(PATIENCE)
                 .until(() -> "disabled".equals(operator.namespace().get("role")));
