@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.Consumer;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.StatefulService;
 import org.apache.camel.support.service.ServiceHelper;
@@ -62,6 +63,19 @@ public final class MasterDelegate {
             return attempt.getAsBoolean();
         } finally {
             endStart();
+        }
+    }
+
+    /**
+     * Call this before each start of a delegate. Camel's WebSocket client stops the steps of its route, also after a failed login, but
+     * never starts them. They would reject every message of a later term or attempt, while the route looks healthy.
+     */
+    public void startForgottenSteps() {
+        Endpoint source = route.getEndpoint();
+        if (EndpointInspector.isOf(source, "vertx.websocket")
+                && Boolean.TRUE.equals(EndpointInspector.option(source, "consumeAsClient"))
+                && ServiceHelper.isStarted(master)) {
+            ServiceHelper.startService(route.getProcessor());
         }
     }
 

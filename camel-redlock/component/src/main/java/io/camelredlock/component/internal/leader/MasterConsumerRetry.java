@@ -145,6 +145,7 @@ public final class MasterConsumerRetry {
             ServiceHelper.startService(endpoint().getEndpoint());
         }
         if (isWanted(master) && consumer.equals(MasterRouteShutdown.delegateOf(route))) {
+            master.delegate().startForgottenSteps();
             consumer.start();
             if (term.holdsLease.getAsBoolean()
                     && master.runsUnder(term.view())

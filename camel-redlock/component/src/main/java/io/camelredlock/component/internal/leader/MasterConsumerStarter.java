@@ -226,6 +226,7 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
 
         private boolean fails() {
             try {
+                delegate.ifPresent(MasterDelegate::startForgottenSteps);
                 run.run();
             } finally {
                 task = MasterStartTask.takeFromRegistry(context, MasterConsumerStarter.this);
