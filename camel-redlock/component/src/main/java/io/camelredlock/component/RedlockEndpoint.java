@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.lock.EndpointStep;
 import io.camelredlock.component.internal.lock.LockSettings;
 import io.camelredlock.component.internal.lock.RedlockProducer;
 import io.camelredlock.component.internal.lock.ResourceNames;
+import io.camelredlock.component.internal.outline.FeatureMarkers;
 import io.camelredlock.component.internal.schedule.TickJobs;
 import io.camelredlock.component.internal.schedule.TickStep;
 import io.camelredlock.core.LeaseRequest;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
         syntax = "redlock:resource",
         category = {Category.CLUSTERING},
         headersClass = RedlockConstants.class)
-public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, LockSettings {
+public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, LockSettings, FeatureMarkers.Step {
 
     @UriPath(
             description =
@@ -224,6 +225,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         return consumer;
     }
 
+    @Override
     public String getResource() {
         return resource;
     }
@@ -233,6 +235,7 @@ public class RedlockEndpoint extends DefaultEndpoint implements AsyncEndpoint, L
         this.resource = resource;
     }
 
+    @Override
     public @Nullable String getLockName() {
         return lockName;
     }

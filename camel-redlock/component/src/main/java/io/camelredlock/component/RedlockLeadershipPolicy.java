@@ -221,6 +221,7 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
         this.resignWhenStuck = RouteProgress.checkLimit(resignWhenStuck);
     }
 
+    @Override
     public boolean isStopConsumerFirst() {
         return stopConsumerFirst;
     }

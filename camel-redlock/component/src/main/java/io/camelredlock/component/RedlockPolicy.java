@@ -134,6 +134,7 @@ public class RedlockPolicy implements Policy, LockSettings, FeatureMarkers.Block
         return RedlockScope.exchange;
     }
 
+    @Override
     public @Nullable String getResource() {
         return resource;
     }

@@ -12,9 +12,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The options that a running route hides or has overwritten. They come from its outline.
  *
+ * @param defersStop whether the application has chosen {@code ShutdownRoute.Defer}, which we give to every {@code master:} route
  * @param forcing by the id of each aggregator, whether it has forceCompletionOnStop; lacks those that cannot be read
  */
-public record HiddenRouteOptions(boolean autoStartup, Map<String, Boolean> forcing) {
+public record HiddenRouteOptions(boolean autoStartup, boolean defersStop, Map<String, Boolean> forcing) {
 
     private static final Logger LOG = LoggerFactory.getLogger(HiddenRouteOptions.class);
     private static final Map<Route, HiddenRouteOptions> READ = Collections.synchronizedMap(new WeakHashMap<>());
@@ -24,7 +25,11 @@ public record HiddenRouteOptions(boolean autoStartup, Map<String, Boolean> forci
     }
 
     static HiddenRouteOptions of(Route route) {
-        return READ.getOrDefault(route, new HiddenRouteOptions(true, Map.of()));
+        return READ.getOrDefault(route, new HiddenRouteOptions(true, false, Map.of()));
+    }
+
+    public static boolean defersStop(Route route) {
+        return of(route).defersStop;
     }
 
     /** Whether the aggregator is known to lack forceCompletionOnStop. */

@@ -8,4 +8,6 @@ public interface NamespacePolicy {
 
     @Nullable
     String getNamespace();
+
+    boolean isStopConsumerFirst();
 }

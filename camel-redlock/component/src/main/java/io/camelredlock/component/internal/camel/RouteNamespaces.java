@@ -40,6 +40,16 @@ public final class RouteNamespaces {
         return isMaster(route) || route.getRoutePolicyList().stream().anyMatch(RouteNamespaces::isClusteredPolicy);
     }
 
+    /** Whether it is a ClusteredRoutePolicy that stops the route's consumer, and not {@code master:}. */
+    public static boolean stopsByPolicy(Route route) {
+        return !isMaster(route) && stopsWithLeadership(route);
+    }
+
+    /** Whether the routes have a namespace in common. */
+    public static boolean shareOne(Route one, Route other) {
+        return namespacesOf(one).anyMatch(namespacesOf(other).toList()::contains);
+    }
+
     /** Whether the route begins with {@code master:}, under whatever name the application has registered it. */
     public static boolean isMaster(Route route) {
         return isMaster(route.getEndpoint());
@@ -51,9 +61,7 @@ public final class RouteNamespaces {
 
     /** Whether only ClusteredRoutePolicies keep the route from working, and none of them takes this member for the leader. */
     public static boolean standsByUnderPolicy(Route route) {
-        return !isMaster(route)
-                && stopsWithLeadership(route)
-                && route.getRoutePolicyList().stream().noneMatch(Clustered::leads);
+        return stopsByPolicy(route) && route.getRoutePolicyList().stream().noneMatch(Clustered::leads);
     }
 
     public static Stream<String> namespacesOf(Route route) {

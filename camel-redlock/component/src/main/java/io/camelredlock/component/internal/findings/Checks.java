@@ -15,12 +15,18 @@ final class Checks {
 
     static final List<Check> OF_EVERY_ROUTE = List.of(
             released("RouteOutlines", RouteOutlines.UNREADABLE, StartWarnings::of),
-            released("PooledExchangesWarning", RouteOutlines.UNREADABLE, PooledExchangesWarning::of));
+            released("PooledExchangesWarning", RouteOutlines.UNREADABLE, PooledExchangesWarning::of),
+            Check.of(MistypedLockNames.class, MistypedLockNames::of));
 
     /** These see only routes that stop with a leadership, in a context that has a Redlock cluster service. */
     static final List<Check> OF_CLUSTERED_ROUTES = List.of(
             released("ClusteredRouteWarnings", UNCHECKED, ClusteredRouteWarnings::of),
-            released("ClusteredSubRouteWarning", UNCHECKED, ClusteredSubRouteWarning::of));
+            released("ClusteredSubRouteWarning", UNCHECKED, ClusteredSubRouteWarning::of),
+            Check.of(ClusteredSources.class, ClusteredSources::of),
+            Check.of(UnsuspendableConsumer.class, UnsuspendableConsumer::of),
+            Check.of(KameletsUnderPolicy.class, KameletsUnderPolicy::of),
+            Check.of(WorkLeftBehind.class, WorkLeftBehind::of),
+            Check.of(OpenGroups.class, OpenGroups::ofCalledRoutes));
 
     private Checks() {}
 

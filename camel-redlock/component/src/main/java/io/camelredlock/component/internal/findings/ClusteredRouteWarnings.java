@@ -2,11 +2,9 @@
 package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
-import io.camelredlock.component.internal.camel.HiddenRouteOptions;
 import io.camelredlock.component.internal.camel.OptionalLibraries;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.outline.FindingId;
-import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepUris;
@@ -15,15 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.camel.Exchange;
 import org.apache.camel.Route;
-import org.apache.camel.ShutdownRunningTask;
 import org.apache.camel.component.quartz.QuartzEndpoint;
-import org.apache.camel.processor.aggregate.AggregateProcessor;
-import org.apache.camel.processor.aggregate.MemoryAggregationRepository;
 import org.apache.camel.routepolicy.quartz.CronScheduledRoutePolicy;
 import org.apache.camel.routepolicy.quartz.SimpleScheduledRoutePolicy;
-import org.apache.camel.spi.AggregationRepository;
 import org.apache.camel.spi.RoutePolicy;
 import org.apache.camel.throttling.ThrottlingExceptionRoutePolicy;
 import org.apache.camel.throttling.ThrottlingInflightRoutePolicy;
@@ -49,49 +42,8 @@ final class ClusteredRouteWarnings {
             ofClusteredStore(route).ifPresent(risks::add);
             ofOldTicks(outline).ifPresent(risks::add);
         }
-        if (outline.root().nested().anyMatch(step -> dropsGroups(outline, step))) {
-            risks.add(new Risk(
-                    FindingId.OPEN_GROUPS,
-                    "has an aggregator in memory that completes no group at a stop. A stop, a pause or a change of leader"
-                            + " loses its open groups, although their source counts the items as done",
-                    "Set forceCompletionOnStop on the aggregator"));
-        }
+        OpenGroups.of(outline).ifPresent(risks::add);
         return risks;
-    }
-
-    private static boolean dropsGroups(RouteOutline outline, OutlineStep step) {
-        if (!(step.processor instanceof AggregateProcessor aggregator)) {
-            return false;
-        }
-        Route route = outline.route();
-        AggregationRepository groups = aggregator.getAggregationRepository(); // The default is null until the start.
-        return (groups == null || groups.getClass() == MemoryAggregationRepository.class)
-                && !aggregator.isCompleteAllOnStop()
-                && HiddenRouteOptions.lacksForcedCompletion(route, aggregator)
-                && !endsWithSplit(aggregator)
-                && !(mayEndWithItem(aggregator) && isInSplit(outline, step))
-                && !(aggregator.isCompletionFromBatchConsumer()
-                        && route.getShutdownRunningTask() == ShutdownRunningTask.CompleteAllTasks);
-    }
-
-    /** We cannot read a rule of the application. But a group that could outlast its item would need a time limit too. */
-    private static boolean mayEndWithItem(AggregateProcessor aggregator) {
-        return (aggregator.getCompletionPredicate() != null || aggregator.getCompletionSizeExpression() != null)
-                && aggregator.getCompletionTimeout() <= 0
-                && aggregator.getCompletionTimeoutExpression() == null
-                && aggregator.getCompletionInterval() <= 0;
-    }
-
-    private static boolean isInSplit(RouteOutline outline, OutlineStep step) {
-        return outline.root()
-                .nested()
-                .anyMatch(outer -> outer.is("split") && outer.nested().anyMatch(step::equals));
-    }
-
-    /** A group that the last part of a split completes is never open after its item. */
-    private static boolean endsWithSplit(AggregateProcessor aggregator) {
-        return String.valueOf(aggregator.getCompletionPredicate()).contains(Exchange.SPLIT_COMPLETE)
-                || String.valueOf(aggregator.getCompletionSizeExpression()).contains(Exchange.SPLIT_SIZE);
     }
 
     private static Optional<Risk> ofClusteredStore(Route route) {

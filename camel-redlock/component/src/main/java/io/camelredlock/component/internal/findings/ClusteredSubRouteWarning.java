@@ -21,20 +21,14 @@ final class ClusteredSubRouteWarning {
         RouteOutlines outlines = RouteOutlines.of(caller.getCamelContext());
         return outline.root().reach(any -> true).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
-                .filter(called -> !called.equals(caller) && isStoppedByPolicy(called) && shareNamespace(called, caller))
+                .filter(called ->
+                        !called.equals(caller) && isStoppedByPolicy(called) && RouteNamespaces.shareOne(called, caller))
                 .map(called -> riskFor(caller).about(called))
                 .toList();
     }
 
     private static boolean isStoppedByPolicy(Route route) {
-        return RouteNamespaces.stopsWithLeadership(route)
-                && !RouteNamespaces.isMaster(route)
-                && EndpointInspector.isOf(route.getEndpoint(), "direct");
-    }
-
-    private static boolean shareNamespace(Route one, Route other) {
-        List<String> namespaces = RouteNamespaces.namespacesOf(one).toList();
-        return RouteNamespaces.namespacesOf(other).anyMatch(namespaces::contains);
+        return RouteNamespaces.stopsByPolicy(route) && EndpointInspector.isOf(route.getEndpoint(), "direct");
     }
 
     private static Risk riskFor(Route caller) {

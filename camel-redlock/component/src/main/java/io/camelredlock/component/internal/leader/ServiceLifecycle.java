@@ -8,11 +8,10 @@ import io.camelredlock.component.internal.drain.DeafConsumerRestart;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.drain.RunningCompletions;
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.findings.JobLabels;
+import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.component.internal.fitness.ConsumerEvents;
-import io.camelredlock.component.internal.outline.ClusteredRouteWarnings;
-import io.camelredlock.component.internal.outline.RouteOutlines;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -82,9 +81,16 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
                 .collect(Collectors.toSet()));
         member.routes().addTo(service.getCamelContext());
         partitions.addTo(service.getCamelContext());
-        RouteOutlines.of(service.getCamelContext()); // first, because the warnings ask for the outline of a new route
+        RouteFindings.of(service.getCamelContext()).add(JobLabels.check(this::canPause));
         service.getCamelContext().addLifecycleStrategy(this);
         member.monitor().registerHealthCheck(member.label(), views::report, service::getHealthCheckMode);
+    }
+
+    /** A namespace has no view until a route of it has started. */
+    private boolean canPause(String namespace) {
+        return service.isClusterActions()
+                && (views.peek(namespace).isPresent()
+                        || !views.routesOf(namespace).isEmpty());
     }
 
     public void start() {
@@ -112,12 +118,6 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
         }
         mbeans.registerAll();
         followContext();
-        ClusteredRouteWarnings.check(context.getRoutes());
-    }
-
-    @Override
-    public void onRoutesAdd(Collection<Route> routes) {
-        ClusteredRouteWarnings.check(routes);
     }
 
     @Override

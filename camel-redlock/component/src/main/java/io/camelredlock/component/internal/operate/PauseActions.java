@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActionLog log) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PauseActions.class);
+    private static final String LOST_TICKS = " This namespace is also the label of a oncePerTick step with lockName."
+            + " That step skips each tick that reaches it meanwhile, and those ticks are lost.";
 
     /** Returns a sentence for the operator. */
     public String pause(String name, String reason, @Nullable String duration) {
@@ -44,7 +46,8 @@ public record PauseActions(CamelEngine engine, ClusterViews views, OperatorActio
         return "The members pause " + SafeText.quoted(name) + " until "
                 + pause.until().map(Instant::toString).orElse("you resume it")
                 + ". Running work finishes first, so ask pauseStatus until its state is paused."
-                + warningOf(name).map(" "::concat).orElse("");
+                + warningOf(name).map(" "::concat).orElse("")
+                + (isNamespace(name) && jobRoutes().computesNames(name) ? LOST_TICKS : "");
     }
 
     /** Options read a bare number as milliseconds, but an operator who sends 3600 means an hour. */

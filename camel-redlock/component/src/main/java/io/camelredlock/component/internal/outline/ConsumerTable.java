@@ -82,7 +82,7 @@ public final class ConsumerTable {
     private static final String BAD_INPUT = ", and handle bad input with an onException for its own exception";
 
     /** With these options, Camel commits only the Kafka records that have succeeded. */
-    private static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
+    public static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
             + "#class:org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommitFactory";
 
     /** The advice to commit in the route's last step. Camel commits no Kafka batch by itself once auto-commit is off. */
@@ -114,7 +114,7 @@ public final class ConsumerTable {
     }
 
     /** Whether the consumer is known to finish its work at a stop. Behind {@code master:} it cannot be asked before its term. */
-    static boolean isSuspendable(Endpoint endpoint) {
+    public static boolean isSuspendable(Endpoint endpoint) {
         return EndpointInspector.sourceOf(endpoint) instanceof ScheduledPollEndpoint
                 || EndpointInspector.isOf(endpoint, "timer", "direct", "seda", "jms", "kafka");
     }

@@ -15,6 +15,15 @@ public interface FeatureMarkers {
         Redlock redlock();
     }
 
+    /** An endpoint of that component. */
+    interface Step {
+
+        String getResource();
+
+        @Nullable
+        String getLockName();
+    }
+
     /** The idempotent repository. */
     interface Keys {
 
@@ -24,6 +33,9 @@ public interface FeatureMarkers {
     /** The policy that locks a block. */
     interface Block {
         String getComponent();
+
+        @Nullable
+        String getResource();
 
         @Nullable
         Long getTimeout();

@@ -90,7 +90,13 @@ final class RouteReader {
                 }
             }
         });
-        return new HiddenRouteOptions(!resolve(definition.getAutoStartup()).equalsIgnoreCase("false"), forcing);
+        String stops = definition.getShutdownRoute() == null
+                ? String.valueOf(context.getShutdownRoute())
+                : resolve(definition.getShutdownRoute());
+        return new HiddenRouteOptions(
+                !resolve(definition.getAutoStartup()).equalsIgnoreCase("false"),
+                stops.equalsIgnoreCase("Defer"),
+                forcing);
     }
 
     /** Returns the id with the prefix of its route, but never creates one. */

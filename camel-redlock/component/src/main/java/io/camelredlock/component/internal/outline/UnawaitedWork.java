@@ -54,7 +54,7 @@ public final class UnawaitedWork {
                 return true;
             }
             for (OutlineStep.Target target : step.targets) {
-                if (isQueue(target) && leavesThrough(step, target)) {
+                if (isQueue(context, target) && leavesThrough(step, target)) {
                     return true;
                 }
             }
@@ -63,7 +63,7 @@ public final class UnawaitedWork {
     }
 
     /** Camel has no counter for the work on the threads of these steps. */
-    private static boolean isNeverCounted(OutlineStep step) {
+    public static boolean isNeverCounted(OutlineStep step) {
         if (step.definition instanceof OnCompletionDefinition completion) {
             String parallel = completion.getParallelProcessing();
             return (parallel != null && !parallel.equalsIgnoreCase("false"))
@@ -83,7 +83,8 @@ public final class UnawaitedWork {
                         || ConsumerTable.isSuspendable(outline.route().getEndpoint()));
     }
 
-    private boolean isQueue(OutlineStep.Target target) {
+    /** Whether the target is a queue in this JVM. */
+    public static boolean isQueue(CamelContext context, OutlineStep.Target target) {
         Endpoint endpoint = target.endpoint();
         if (endpoint != null) {
             return EndpointInspector.isOf(endpoint, "seda", "disruptor");

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.HiddenRouteOptions;
+import io.camelredlock.component.internal.camel.NamespacePolicy;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.ConsumerProfile;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.FeatureMarkers;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.camel.Consumer;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Route;
+import org.apache.camel.Suspendable;
+import org.apache.camel.spi.ClassResolver;
+import org.apache.camel.spi.ShutdownAware;
+import org.apache.camel.support.DefaultEndpoint;
+
+/**
+ * Finds a clustered consumer whose stop cuts the work of its route.
+ *
+ * <p>Behind {@code master:} there is no consumer before the first term, and creating one could connect it. So the check guesses
+ * its class from that of the endpoint. A consumer whose class it cannot find gets the finding, because most such cannot be
+ * suspended, and the cure does no harm to the others.
+ */
+final class UnsuspendableConsumer {
+
+    private UnsuspendableConsumer() {}
+
+    static List<Risk> of(RouteOutline outline) {
+        Route route = outline.route();
+        Endpoint source = EndpointInspector.sourceOf(route.getEndpoint());
+        if (source.getComponent() instanceof FeatureMarkers.Locks
+                || hasOwnWayToStop(route)
+                || getsItemsAgain(outline)) {
+            return List.of();
+        }
+        Optional<Class<?>> consumer = classOfConsumer(route, source);
+        if (consumer.map(UnsuspendableConsumer::finishesWork).orElseGet(() -> ConsumerTable.isSuspendable(source))) {
+            return List.of();
+        }
+        return List.of(new Risk(
+                FindingId.UNSUSPENDABLE_CONSUMER,
+                "has a consumer that Camel " + (consumer.isPresent() ? "cannot" : "may be unable to")
+                        + " suspend, so a stop,"
+                        + " a pause or a change of leader can lose its running exchanges, and the open groups of any aggregator",
+                cureOf(route)));
+    }
+
+    private static boolean hasOwnWayToStop(Route route) {
+        return HiddenRouteOptions.defersStop(route)
+                || route.getRoutePolicyList().stream()
+                        .anyMatch(policy -> policy instanceof NamespacePolicy ours && ours.isStopConsumerFirst());
+    }
+
+    /** The source counts an item as done once an aggregator has it. */
+    private static boolean getsItemsAgain(RouteOutline outline) {
+        Endpoint from = outline.route().getEndpoint();
+        ConsumerProfile source = ConsumerTable.profileOf(from);
+        boolean acknowledgesLate =
+                EndpointInspector.isOf(from, "paho", "paho.mqtt5", "azure.servicebus", "google.pubsub")
+                        && source.losses().isEmpty();
+        return (acknowledgesLate || source.has(Trait.REDELIVERS))
+                && outline.root().nested().noneMatch(step -> step.is("aggregate"));
+    }
+
+    private static Optional<Class<?>> classOfConsumer(Route route, Endpoint source) {
+        Consumer present = RouteNamespaces.isMaster(route) ? null : route.getConsumer();
+        if (present != null) {
+            return Optional.of(present.getClass());
+        }
+        ClassResolver classes = route.getCamelContext().getClassResolver();
+        return Stream.<Class<?>>iterate(source.getClass(), Objects::nonNull, Class::getSuperclass)
+                .takeWhile(type -> !type.getPackageName().equals(DefaultEndpoint.class.getPackageName()))
+                .filter(type -> type.getName().endsWith("Endpoint"))
+                .<Class<?>>flatMap(type -> Stream.ofNullable(classes.resolveClass(
+                        type.getName().replaceFirst("Endpoint$", "Consumer"), type.getClassLoader())))
+                .filter(Consumer.class::isAssignableFrom)
+                .findFirst();
+    }
+
+    private static boolean finishesWork(Class<?> consumer) {
+        return Suspendable.class.isAssignableFrom(consumer) || ShutdownAware.class.isAssignableFrom(consumer);
+    }
+
+    private static String cureOf(Route route) {
+        if (EndpointInspector.isOf(route.getEndpoint(), "quartz")) {
+            return "Give the route shutdownRoute(Defer), or use Camel 4.18";
+        }
+        return (RouteNamespaces.isMaster(route) ? "Give" : "Replace the ClusteredRoutePolicy by master:, and then give")
+                + " the route a RedlockLeadershipPolicy with stopConsumerFirst=true"
+                + (EndpointInspector.isOf(route.getEndpoint(), "debezium")
+                        ? ". Debezium also interrupts its step, so follow its row in the manual's table of sources"
+                        : "");
+    }
+}

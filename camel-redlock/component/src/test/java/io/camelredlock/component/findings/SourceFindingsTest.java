@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.findings;
+
+import static io.camelredlock.component.fixture.TestRoutes.stopConsumerFirst;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.RedlockIdempotentRepository;
+import io.camelredlock.component.fixture.DeadNodes;
+import io.camelredlock.component.fixture.KafkaBroker;
+import io.camelredlock.manual.Mqtt3Subscriber;
+import io.camelredlock.manual.Mqtt5Subscriber;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import org.apache.camel.Consumer;
+import org.apache.camel.Processor;
+import org.apache.camel.Producer;
+import org.apache.camel.ShutdownRoute;
+import org.apache.camel.Suspendable;
+import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.component.paho.mqtt5.PahoMqtt5Component;
+import org.apache.camel.component.quartz.QuartzConsumer;
+import org.apache.camel.support.DefaultEndpoint;
+import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The findings about the consumer of a clustered route. Each route that a test does not expect is a control. */
+@Tag("camel-contract")
+final class SourceFindingsTest extends RoutesAtRest {
+
+    private static final String FTP = "ftp://" + DeadNodes.dead(2) + "/";
+
+    @Test
+    void aPollerRemembersItsFilesInMemory(@TempDir Path folder) throws Exception {
+        String file = "file:" + folder + "/";
+        RedlockIdempotentRepository shared = new RedlockIdempotentRepository("inbox");
+        member.context.getRegistry().bind("shared", shared);
+        member.context.getRegistry().bind("memory", new MemoryIdempotentRepository());
+
+        assertThat(findingsOf(r -> {
+                    led(r, "noop", file + "a?noop=true");
+                    underPolicy(r, "policy", file + "b?noop=true");
+                    led(r, "own", file + "c?noop=true&idempotentRepository=#memory");
+                    led(r, "remote", FTP + "a?idempotent=true");
+
+                    r.from(file + "d?noop=true").log("not clustered");
+                    led(r, "moves", file + "e?idempotent=true");
+                    led(r, "rereads", file + "f?noop=true&idempotent=false");
+                    led(r, "shares", file + "g?noop=true&idempotentRepository=#shared");
+                    led(r, "skips", file + "h?noop=true")
+                            .idempotentConsumer(r.body(), shared)
+                            .log("once");
+                    led(r, "deletes", FTP + "b?idempotent=true&delete=true");
+                    led(r, "archives", FTP + "c?idempotent=true&move=done");
+                }))
+                .filteredOn(found -> found.endsWith(":files-remembered-in-memory") || found.endsWith(":unchecked"))
+                .map(found -> found.split(":", 2)[0])
+                .containsExactly("noop", "own", "policy", "remote");
+    }
+
+    @Test
+    void camelCannotSuspendAConsumer() throws Exception {
+        Properties properties = new Properties();
+        properties.setProperty("stop", "Defer");
+        member.context.getPropertiesComponent().setInitialProperties(properties);
+        member.context.addEndpoint("unknown://feed", new Unknown());
+        String acknowledging = "?manualAcksEnabled=true&cleanStart=false&qos=1";
+
+        assertThat(findingsOf(r -> {
+                    led(r, "master", "paho:a");
+                    underPolicy(r, "policy", "paho:b");
+                    led(r, "unknown", "unknown://feed");
+                    led(r, "batch", "paho-mqtt5:c" + acknowledging)
+                            .aggregate(r.constant(1), AggregationStrategies.groupedBody())
+                            .completionSize(9)
+                            .forceCompletionOnStop()
+                            .log("batch");
+                    led(r, "quartz", "quartz:a?cron=0+0+3+*+*+?");
+
+                    r.from("paho:d").log("not clustered");
+                    led(r, "redelivers", "paho-mqtt5:e" + acknowledging);
+                    led(r, "first", "paho:f").routePolicy(stopConsumerFirst());
+                    led(r, "defers", "paho:g").shutdownRoute("{{stop}}");
+                    underPolicy(r, "defers-too", "paho:h").shutdownRoute(ShutdownRoute.Defer);
+                    underPolicy(r, "listens", "redlock:orders");
+                    for (String uri :
+                            List.of("timer:a", "scheduler:a", "seda:a", "direct:a", "kafka:a", "jms:a", FTP)) {
+                        led(r, uri.split(":", 2)[0], uri);
+                    }
+                }))
+                .filteredOn(found -> found.endsWith(":unsuspendable-consumer") || found.endsWith(":unchecked"))
+                .map(found -> found.split(":", 2)[0])
+                .isEqualTo(
+                        Suspendable.class.isAssignableFrom(QuartzConsumer.class)
+                                ? List.of("batch", "master", "policy", "unknown")
+                                : List.of("batch", "master", "policy", "quartz", "unknown"));
+        assertThat(cureOf("master")).contains("Give the route a RedlockLeadershipPolicy with stopConsumerFirst");
+        assertThat(cureOf("policy")).containsSubsequence("by master:", "stopConsumerFirst");
+    }
+
+    /** Its consumer is not named after it, as those of MongoDB are not. */
+    private static final class Unknown extends DefaultEndpoint {
+
+        @Override
+        protected String createEndpointUri() {
+            return "unknown://feed";
+        }
+
+        @Override
+        public Producer createProducer() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Consumer createConsumer(Processor steps) {
+            throw new AssertionError("A check must not create a consumer");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDurableMqttSessionLosesMessages(boolean hasComponentsOfGuide) throws Exception {
+        if (hasComponentsOfGuide) {
+            member.context.addComponent("paho", new Mqtt3Subscriber());
+            member.context.addComponent("paho-mqtt5", new Mqtt5Subscriber());
+        }
+        PahoMqtt5Component preset = hasComponentsOfGuide ? new Mqtt5Subscriber() : new PahoMqtt5Component();
+        preset.getConfiguration().setCleanStart(false);
+        preset.getConfiguration().setQos(1);
+        member.context.addComponent("meters", preset);
+
+        assertThat(findingsOf(r -> {
+                    led(r, "three", "paho:a?cleanSession=false");
+                    led(r, "five", "paho-mqtt5:a?cleanStart=false");
+                    led(r, "preset", "meters:b");
+
+                    r.from("paho-mqtt5:c?cleanStart=false").log("not clustered");
+                    led(r, "clean", "paho-mqtt5:d");
+                    led(r, "three-cured", "paho:e?cleanSession=false&qos=1");
+                    led(r, "five-cured", "paho-mqtt5:f?cleanStart=false&qos=1&sessionExpiryInterval=60");
+                }))
+                .filteredOn(found -> !found.matches(".*:(mqtt-no-redelivery|unsuspendable-consumer)"))
+                .containsExactlyInAnyOrder(
+                        "three:mqtt-qos-2", "five:mqtt-qos-2", "five:mqtt-session-ends", "preset:mqtt-session-ends");
+    }
+
+    @Test
+    void aSimpleQuartzTriggerLosesItsFirstFiring() throws Exception {
+        assertThat(findingsOf(r -> {
+                    led(r, "once", "quartz:a?trigger.repeatCount=0");
+                    led(r, "hourly", "quartz:b?trigger.repeatInterval=3600000");
+
+                    r.from("quartz:c?trigger.repeatCount=0").log("not clustered");
+                    led(r, "often", "quartz:d?trigger.repeatInterval=3599000");
+                    led(r, "cron", "quartz:e?cron=0+0+3+*+*+?");
+                    led(r, "timer", "timer:f?repeatCount=1");
+                }))
+                .filteredOn(found -> !found.endsWith(":unsuspendable-consumer"))
+                .containsExactly("hourly:quartz-first-firing", "once:quartz-first-firing");
+    }
+
+    @Test
+    void kafkaCommitsWholePolls() throws Exception {
+        assertThat(findingsOf(r -> {
+                    led(r, "master", "kafka:a?breakOnFirstError=true");
+                    underPolicy(r, "policy", "kafka:b?breakOnFirstError=true");
+
+                    r.from("kafka:c").log("not clustered");
+                    led(r, "cured", "kafka:d?breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF);
+                    led(r, "batches", "kafka:e?batching=true");
+                    led(r, "skips", "kafka:f")
+                            .idempotentConsumer(r.body(), new RedlockIdempotentRepository("orders"))
+                            .log("once");
+                }))
+                .filteredOn(found -> found.endsWith(":kafka-repeats-poll") || found.endsWith(":unchecked"))
+                .containsExactly("master:kafka-repeats-poll", "policy:kafka-repeats-poll");
+    }
+
+    @Test
+    void theSourceOfAKameletRunsOnFollowers() throws Exception {
+        assertThat(findingsOf(r -> {
+                    r.routeTemplate("plain").from("timer:a").to("kamelet:sink");
+                    r.routeTemplate("clustered").from("master:orders:timer:b").to("kamelet:sink");
+                    underPolicy(r, "everywhere", "kamelet:plain/one");
+                    underPolicy(r, "twice", "kamelet:clustered/two");
+
+                    r.from("kamelet:clustered/three").log("cured");
+                }))
+                .containsExactly("everywhere:kamelet-runs-on-followers", "twice:stops-before-kamelet");
+    }
+}
