@@ -42,10 +42,14 @@ class FindingsTest {
         assertEquals(ServiceStatus.Stopped, camel.getRouteController().getRouteStatus("inbox"));
         assertEquals(List.of(), admin.findings());
 
-        RouteBuilder.addRoutes(camel, routes -> routes.from("master:notes:file:{{inbox}}/notes?moveFailed=bad&preMove=busy")
-                .routeId("auditNotes")
-                .log("Importing a note"));
+        RouteBuilder.addRoutes(
+                camel,
+                routes -> routes.from("master:notes:file:{{inbox}}/notes?moveFailed=bad&preMove=busy")
+                        .routeId("auditNotes")
+                        .log("Importing a note"));
 
-        assertEquals(List.of("pre-move"), admin.findings().stream().map(RouteFinding::id).toList());
+        assertEquals(
+                List.of("pre-move"),
+                admin.findings().stream().map(RouteFinding::id).toList());
     }
 }

@@ -19,14 +19,16 @@ class InboxDrillTest {
     @Test
     void importsEachFileOnce(@TempDir Path inbox, CapturedOutput log) throws Exception {
         LeaderChangeDrill.Starter starter = nodes -> {
-            var application = SpringApplication.run(Application.class,
-                    "--camel.cluster.redlock.nodes=" + nodes, "--inbox=" + inbox, "--server.port=0");
+            var application = SpringApplication.run(
+                    Application.class, "--camel.cluster.redlock.nodes=" + nodes, "--inbox=" + inbox, "--server.port=0");
             return new LeaderChangeDrill.Member(application.getBean(CamelContext.class), application);
         };
         new LeaderChangeDrill(
                         starter,
                         item -> Files.createFile(inbox.resolve(item + ".txt")),
-                        () -> Pattern.compile("Importing (\\d+)\\.txt").matcher(log.getOut()).results()
+                        () -> Pattern.compile("Importing (\\d+)\\.txt")
+                                .matcher(log.getOut())
+                                .results()
                                 .map(line -> Integer.valueOf(line.group(1)))
                                 .toList())
                 .run();
