@@ -649,6 +649,13 @@
         <fork.timeout>86400</fork.timeout>
       </properties>
     </profile>
+    <!-- Adds the drills of real sources. Other builds leave them out, and so download no Debezium. -->
+    <profile>
+      <id>sources</id>
+      <modules>
+        <module>camel-redlock/sources</module>
+      </modules>
+    </profile>
     <!-- Runs an example or installs the jars, and compiles no test. -->
     <profile>
       <id>run</id>
@@ -769,6 +776,8 @@
                   <!-- These projects have no parent, so the root checks them. -->
                   <include>examples/quickstart/src/**/*.java</include>
                   <include>.ci/applications/*/src/**/*.java</include>
+                  <!-- Most builds leave this module out. -->
+                  <include>camel-redlock/sources/src/**/*.java</include>
                 </includes>
               </java>
             </configuration>
@@ -787,6 +796,7 @@
                   <sourceDirectories combine.self="override">
                     <sourceDirectory>${project.basedir}/examples/quickstart/src</sourceDirectory>
                     <sourceDirectory>${project.basedir}/.ci/applications</sourceDirectory>
+                    <sourceDirectory>${project.basedir}/camel-redlock/sources/src</sourceDirectory>
                   </sourceDirectories>
                 </configuration>
               </execution>

@@ -50,7 +50,9 @@ final class MessageCost {
 
     public static void main(String[] arguments) throws Exception {
         Report report = new Report("message-cost");
-        Optional<Integer> postgres = isSelected(GuardedRoutes.JDBC_KEY) ? Postgres.start() : Optional.empty();
+        // Like the Redis beside it, it never waits for the disk.
+        Optional<Integer> postgres =
+                isSelected(GuardedRoutes.JDBC_KEY) ? Postgres.start("fsync=off") : Optional.empty();
         if (postgres.isEmpty() && isSelected(GuardedRoutes.JDBC_KEY)) {
             System.out.println("The JDBC repository is left out, because PostgreSQL's initdb is not on the PATH.");
         }

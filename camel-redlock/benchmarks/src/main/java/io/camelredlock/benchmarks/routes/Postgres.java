@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A PostgreSQL on the loopback address, which ends with this JVM. Like the Redis beside it, it never waits for the disk. */
+/** A PostgreSQL on the loopback address, which ends with this JVM. */
 public final class Postgres {
 
     public static final String HOST = "127.0.0.1";
@@ -31,8 +32,8 @@ public final class Postgres {
         this.data = Files.createTempDirectory("redlock-postgres");
     }
 
-    /** Returns the server's port, or empty if PostgreSQL is not installed. */
-    public static Optional<Integer> start() throws IOException {
+    /** Starts it with settings such as {@code fsync=off}. Returns its port, or empty if PostgreSQL is not installed. */
+    public static Optional<Integer> start(String... settings) throws IOException {
         File[] ofDebian = new File("/usr/lib/postgresql").listFiles();
         Optional<Path> programs = Stream.concat(
                         Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
@@ -42,14 +43,14 @@ public final class Postgres {
                                 .map(release -> release.toPath().resolve("bin")))
                 .filter(folder -> Files.isExecutable(folder.resolve("initdb")))
                 .findFirst();
-        return programs.isEmpty() ? Optional.empty() : Optional.of(new Postgres(programs.get()).listen());
+        return programs.isEmpty() ? Optional.empty() : Optional.of(new Postgres(programs.get()).listen(settings));
     }
 
-    static String url(int port) {
+    public static String url(int port) {
         return "jdbc:postgresql://" + HOST + ":" + port + "/postgres?user=camel";
     }
 
-    private int listen() throws IOException {
+    private int listen(String... settings) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::remove));
         if (NEEDS_OTHER_USER) {
             Files.setOwner(
@@ -57,8 +58,11 @@ public final class Postgres {
         }
         int port = FreePorts.next();
         run("initdb", "--no-sync", "--auth=trust", "--username=camel");
-        String settings = "-c fsync=off -c unix_socket_directories= -c listen_addresses=" + HOST + " -c port=" + port;
-        run("pg_ctl", "--wait", "--log=server.log", "--options=" + settings, "start");
+        String options = Stream.concat(
+                        Stream.of("unix_socket_directories=", "listen_addresses=" + HOST, "port=" + port),
+                        Stream.of(settings))
+                .collect(Collectors.joining(" -c ", "-c ", ""));
+        run("pg_ctl", "--wait", "--log=server.log", "--options=" + options, "start");
         return port;
     }
 

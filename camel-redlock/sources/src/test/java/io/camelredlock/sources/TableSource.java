@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.sources;
+
+import io.camelredlock.benchmarks.routes.Postgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Message;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** The table "orders" of a PostgreSQL, which ends with this JVM. */
+final class TableSource implements Source {
+
+    private final PGSimpleDataSource database = new PGSimpleDataSource();
+    private final Path folder;
+    private final int port;
+    private final Connection connection;
+
+    TableSource(Path folder, String... settings) throws IOException, SQLException {
+        this.folder = folder;
+        port = Postgres.start(settings)
+                .orElseThrow(() -> new IOException("PostgreSQL is not installed. '.ci/run sources' installs it."));
+        database.setUrl(Postgres.url(port));
+        connection = database.getConnection();
+        execute("create table orders (id int primary key, done boolean default false)");
+    }
+
+    @Override
+    public Map<String, String> placeholders() {
+        return Map.of(
+                "host", Postgres.HOST,
+                "port", Integer.toString(port),
+                "user", database.getUser(),
+                "password", "unchecked",
+                "database", database.getDatabaseName(),
+                "folder", folder.toString());
+    }
+
+    @Override
+    public void send(int item) throws SQLException {
+        execute("insert into orders values (" + item + ")");
+    }
+
+    @Override
+    public void equip(CamelContext member) {
+        member.getRegistry().bind("dataSource", database);
+    }
+
+    @Override
+    public int itemIn(Message message) {
+        return (Integer) message.getBody(Map.class).get("id");
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}
