@@ -165,7 +165,9 @@ groups:
           severity: warning
         annotations:
           summary: "A tick of the schedule {{ $labels.name }} was dropped"
-          description: No member ran it. Either the job takes longer than its interval, Redis was unreachable, or no member was running.
+          description: >-
+            It may not have run; check before repeating it. Either the job takes longer than its interval, Redis was unreachable
+            or has lost its data, or no member was running. The log line "Dropped tick" names it.
       - alert: RedlockJobOverdue
         # Looks back a day, so that it also fires while no member runs.
         expr: >-

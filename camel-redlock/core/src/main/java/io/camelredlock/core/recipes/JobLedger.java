@@ -25,11 +25,19 @@ import org.slf4j.LoggerFactory;
  * <p>A tick that one member gives up may still run on another. So a tick counts as dropped only when a later one has
  * begun while it was unfinished. The member that begins the later one knows that for certain, because it has the lock.
  * The schedule and the listeners are the application's code, so this class calls them outside its monitor.
+ *
+ * <p>Nodes that have lost the marks show a job that has never run. The member that begins the next tick then counts from
+ * the last run that it heard of. It may have missed a later one, so that memory decides no run, and the log says so.
  */
 final class JobLedger {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobLedger.class);
     private static final int MOST_TICKS = 1_000;
+    private static final String FORGOTTEN =
+            "Redis has lost its record of the job, so such a tick may not have run; check before repeating it";
+
+    /** The tick of a run, and since when the job had had its schedule by then. */
+    private record LastRun(long tick, long since) {}
 
     private final String name;
     private final Schedule schedule;
@@ -44,6 +52,7 @@ final class JobLedger {
     private volatile JobState known = JobState.NONE;
     private volatile @Nullable String runner;
     private volatile long since = -1;
+    private volatile @Nullable LastRun lastRun;
 
     JobLedger(String name, Schedule schedule, JobPause pause) {
         this.name = name;
@@ -96,12 +105,25 @@ final class JobLedger {
                 givenUp.add(tick);
             }
         }
-        settle(seen);
+        settle(seen, isForgotten(known));
     }
 
     void learn(JobState state) {
+        boolean followsLoss = isForgotten(known);
         known = state;
-        settle(state);
+        settle(state, followsLoss);
+        remember(state);
+    }
+
+    private void remember(JobState state) {
+        if (state.phase() != Phase.SEEN && state.fits()) {
+            lastRun = new LastRun(state.tick(), since);
+        }
+    }
+
+    /** Whether the marks show no run, although this member has heard of one. */
+    boolean isForgotten(JobState state) {
+        return lastRun != null && state.phase() == Phase.SEEN;
     }
 
     /** Firings up to this time belong to an earlier schedule, or to no member. */
@@ -149,12 +171,16 @@ final class JobLedger {
 
     /**
      * Counts the ticks that this member gave up and that nobody ran. With an exact schedule it counts none, because the
-     * member that begins the next tick counts for all.
+     * member that begins the next tick counts for all. After a loss of the marks it waits for a run, or it would count twice.
      */
-    private void settle(JobState state) {
+    private void settle(JobState state, boolean followsLoss) {
+        if (isForgotten(state)) {
+            return;
+        }
+        String reason = followsLoss ? FORGOTTEN : "a later tick began before any member had run it";
         takePassed(state).stream()
                 .filter(tick -> schedule.hasGaps() || schedule.slack() > 0 || schedule.after(tick) == Schedule.NEVER)
-                .forEach(tick -> dropped(tick, "a later tick began before any member had run it"));
+                .forEach(tick -> dropped(tick, reason));
     }
 
     /** Removes and returns the abandoned ticks that a later run skipped. Discards those already covered. */
@@ -172,24 +198,28 @@ final class JobLedger {
     /** Counts the ticks that the run passes. The caller holds the lock. */
     void began(JobState before, JobState run, long scheduledSince, String member) {
         if (schedule.fixedDelay() == 0) {
-            countPassed(before, run, Math.max(scheduledSince, pause.skippedUntil()));
+            countPassed(before, run, scheduledSince);
         }
         since = scheduledSince;
         findOwed(before, run.tick());
         runsOn(member);
         known = run;
+        remember(run);
     }
 
     private void countPassed(JobState before, JobState run, long scheduledSince) {
         if (before.tick() < run.tick() && before.isOpen()) {
             dropped(before.tick(), "its run was cut off, and the next tick fell due before a member repeated it");
         }
-        settle(before);
+        settle(before, isForgotten(known));
+        LastRun heard = isForgotten(before) ? lastRun : null;
+        long last = heard == null ? before.latest() : Math.max(heard.tick(), before.finished());
+        long countedSince = Math.max(heard == null ? scheduledSince : heard.since(), pause.skippedUntil());
         NavigableSet<Long> passed = takePassed(run);
-        if (before.latest() >= 0 && !schedule.hasGaps() && run.phase() == Phase.BEGUN) {
+        if (last >= 0 && !schedule.hasGaps() && run.phase() == Phase.BEGUN) {
             // A timer drifts, and so leaves out a single interval now and then.
             long end = run.tick() - schedule.slack();
-            long firing = schedule.due(before.latest(), scheduledSince);
+            long firing = schedule.due(last, countedSince);
             while (firing != Schedule.NEVER && schedule.tickOf(firing) < end && passed.size() < MOST_TICKS) {
                 passed.add(schedule.tickOf(firing));
                 firing = schedule.after(firing);
@@ -197,10 +227,12 @@ final class JobLedger {
         }
         if (!passed.isEmpty()) {
             LOG.warn(
-                    "Dropped {}{}: no member ran it before the next tick. The job took too long, Redis was not ready,"
-                            + " or no member was running",
+                    "Dropped {}{}: {}",
                     describe(passed.first()),
-                    passed.size() == 1 ? "" : " and " + (passed.size() - 1) + " more");
+                    passed.size() == 1 ? "" : " and " + (passed.size() - 1) + " more",
+                    heard == null
+                            ? "no member ran it before the next tick. The job took too long, Redis was not ready, or no member was running"
+                            : FORGOTTEN);
             passed.forEach(tick -> count(Event.DROPPED));
         }
     }

@@ -208,7 +208,8 @@ final class WaitingTick {
                 return;
             }
             boolean isDone = state.isDone(tick.time());
-            if (!isDone && state.tick() != tick.time() && marks.schedule().fixedDelay() == 0) {
+            boolean isOnRecord = state.tick() == tick.time() && !ledger.isForgotten(state);
+            if (!isDone && !isOnRecord && marks.schedule().fixedDelay() == 0) {
                 LOG.warn("This member gives up {}, which has not begun: {}", ledger.describe(tick.time()), reason);
                 ledger.gaveUp(tick.time(), state);
             }
