@@ -9,6 +9,7 @@ import io.camelredlock.component.internal.leader.ServiceLifecycle;
 import io.camelredlock.component.internal.leader.ServiceSettings;
 import io.camelredlock.component.internal.operate.ClusterActions;
 import io.camelredlock.component.internal.options.BeanOptions;
+import io.camelredlock.component.internal.schedule.TickSource;
 import io.camelredlock.component.internal.steps.StepInterceptor;
 import io.camelredlock.component.internal.work.RouteLockLender;
 import io.camelredlock.core.Redlock;
@@ -117,7 +118,8 @@ public class RedlockClusterService extends AbstractCamelClusterService<RedlockCl
             RedlockClusterEvent::new,
             views -> new ManagedRedlockService(views, actions),
             ManagedRedlockView::new,
-            actions::start);
+            actions::start,
+            TickSource::nextCronTime);
 
     /** Returns the one view of a namespace and joins its election. */
     @Override

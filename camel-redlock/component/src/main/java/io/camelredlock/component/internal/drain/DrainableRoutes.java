@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.Route;
@@ -81,7 +82,7 @@ public final class DrainableRoutes implements DrainableWork {
         work.spared.stream()
                 .filter(route -> RouteNamespaces.stopsWithLeadership(route) && !RouteNamespaces.isMaster(route))
                 .filter(route -> ServiceHelper.isStarted(route.getConsumer()))
-                .forEach(route -> work.inputs.add(new RouteInputGate(route, route::getConsumer)));
+                .forEach(route -> work.inputs.add(new RouteInputGate(route, route::getConsumer, Optional.empty())));
         return work;
     }
 
@@ -166,6 +167,13 @@ public final class DrainableRoutes implements DrainableWork {
     @Override
     public boolean connectsUnseen() {
         return connected.stream().anyMatch(master -> master.delegate().connectsUnseen());
+    }
+
+    @Override
+    public List<SkippedTickWarning> tickWarnings() {
+        return connected.stream()
+                .flatMap(master -> master.input().ticks().stream())
+                .toList();
     }
 
     @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.drain;
 
+import java.util.List;
+
 /**
  * The work under a leadership that is about to end, as one drain sees it. Only {@link #isFinished}, {@link #read} and {@link #isConnected} run
  * the application's code, and so may block. Thread-safe.
@@ -33,6 +35,11 @@ public interface DrainableWork {
     /** Whether a consumer is logging in, and Camel's stop has not waited for that. */
     default boolean connectsUnseen() {
         return false;
+    }
+
+    /** The warnings of the routes whose schedules may fall due during the drain. */
+    default List<SkippedTickWarning> tickWarnings() {
+        return List.of();
     }
 
     /** Whether a reading may query an aggregation repository. */

@@ -127,6 +127,7 @@ public final class LeadershipDrain {
 
     /** Begins the drain: the consumers of the routes stop taking new work. */
     public void start() {
+        work.tickWarnings().forEach(warning -> warning.drainBegan(reason == Reason.PAUSE));
         if (!work.closeInput()) {
             endFinishing();
         }
@@ -305,6 +306,7 @@ public final class LeadershipDrain {
     public void end(boolean quiet) {
         stopWaitingForWork();
         phase = Phase.OVER;
+        work.tickWarnings().forEach(warning -> warning.drainEnded(around.holdsLease()));
         if (quiet) {
             drained.complete(null);
         } else {

@@ -58,19 +58,19 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
     /** Whether a {@code MasterConsumerRetry} may be starting the delegate. A drain waits for that, and then suspends it. */
     private volatile boolean retrying;
 
-    private MasterRouteShutdown(Route route, LongSupplier clock) {
+    private MasterRouteShutdown(Route route, LongSupplier clock, SkippedTickWarning ticks) {
         this.route = route;
         this.clock = clock;
         this.master = route.getConsumer();
         this.configured = route.getShutdownRoute();
-        this.input = new RouteInputGate(route, () -> delegateOf(route));
+        this.input = new RouteInputGate(route, () -> delegateOf(route), Optional.of(ticks));
         this.delegate = new MasterDelegate(route, input);
     }
 
     /** Called before each start of the route's consumer. Camel starts it again if it aborts a stop. */
-    public static void attachTo(Route route, LongSupplier clock) {
+    public static void attachTo(Route route, LongSupplier clock, SkippedTickWarning ticks) {
         if (delegateOf(route) != PrivateFields.UNKNOWN) {
-            MasterRouteShutdown attached = of(route).orElseGet(() -> addTo(route, clock));
+            MasterRouteShutdown attached = of(route).orElseGet(() -> addTo(route, clock, ticks));
             attached.loginDeadlineNanos = null;
             attached.input.setStopping(false);
             route.setShutdownRoute(ShutdownRoute.Defer);
@@ -81,8 +81,8 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
      * Adds this object to the route's services, right behind the consumer. Camel prepares them for a stop in their
      * order, and the input must close before an aggregator completes.
      */
-    private static MasterRouteShutdown addTo(Route route, LongSupplier clock) {
-        MasterRouteShutdown added = new MasterRouteShutdown(route, clock);
+    private static MasterRouteShutdown addTo(Route route, LongSupplier clock, SkippedTickWarning ticks) {
+        MasterRouteShutdown added = new MasterRouteShutdown(route, clock, ticks);
         route.getServices().add(route.getServices().indexOf(route.getConsumer()) + 1, added);
         return added;
     }
@@ -141,7 +141,7 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
 
     /** Closes the input of the route, because its context stops. */
     public void contextStops() {
-        input.setStopping(true);
+        input.contextStops();
         drainedNanos = null;
         mayStopDelegate.set(true);
     }

@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.drain;
 import io.camelredlock.component.internal.camel.HiddenRouteOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ final class RouteInputGate {
     private final Supplier<@Nullable Object> consumers;
     private final ShutdownRoute configured;
     private final EarlyConsumerStop earlyStop;
+    private final Optional<SkippedTickWarning> ticks;
     private final Map<AggregateProcessor, Boolean> forces = new ConcurrentHashMap<>();
 
     /**
@@ -56,6 +58,7 @@ final class RouteInputGate {
 
     private volatile boolean stopping;
     private volatile boolean givingUp;
+    private volatile boolean contextStops;
 
     /** The consumer that has been asked to finish. */
     private volatile @Nullable Object finishing;
@@ -63,9 +66,10 @@ final class RouteInputGate {
     private volatile Closing closing = Closing.IMPOSSIBLE;
 
     /** The supplier returns the present consumer, which changes with each term. */
-    RouteInputGate(Route route, Supplier<@Nullable Object> consumers) {
+    RouteInputGate(Route route, Supplier<@Nullable Object> consumers, Optional<SkippedTickWarning> ticks) {
         this.route = route;
         this.consumers = consumers;
+        this.ticks = ticks;
         this.earlyStop = new EarlyConsumerStop(route);
         this.configured = route.getShutdownRoute();
         this.steps = route.getServices().stream()
@@ -78,6 +82,11 @@ final class RouteInputGate {
         return earlyStop;
     }
 
+    /** Empty unless the route is behind {@code master:}. */
+    Optional<SkippedTickWarning> ticks() {
+        return ticks;
+    }
+
     /** Whether the last consumer was left open because it cannot be suspended, also after camel-master has dropped it. */
     boolean wasLeftOpen() {
         Object asked = finishing;
@@ -88,6 +97,12 @@ final class RouteInputGate {
     void setStopping(boolean stopping) {
         this.stopping = stopping;
         adjust();
+    }
+
+    /** Closes the input at once. Camel announces its stop before the context's status shows it. */
+    void contextStops() {
+        contextStops = true;
+        setStopping(true);
     }
 
     /** Says whether the member is giving up the leadership, which takes effect at the next {@link #advance}. */
@@ -170,6 +185,8 @@ final class RouteInputGate {
             closing = earlyStop.begin(stopped) ? Closing.STOPPED : Closing.IMPOSSIBLE; // it may have been starting
         } else if (!wanted && isFinishing()) {
             resume(consumer);
+        } else if (!wanted) {
+            ticks.ifPresent(SkippedTickWarning::forget);
         }
     }
 
@@ -196,7 +213,9 @@ final class RouteInputGate {
 
     private boolean suspend(Object consumer) {
         try {
-            ServiceHelper.suspendService(consumer);
+            if (ServiceHelper.suspendService(consumer) && endsTerm()) {
+                ticks.ifPresent(warning -> warning.suspended(consumer));
+            }
             return true;
         } catch (RuntimeException failed) {
             LOG.warn(
@@ -207,6 +226,11 @@ final class RouteInputGate {
         }
     }
 
+    /** Otherwise somebody stops this route alone, and the member may go on leading for days. */
+    private boolean endsTerm() {
+        return givingUp || contextStops || route.getCamelContext().isSuspending();
+    }
+
     private void resume(@Nullable Object consumer) {
         finishing = null;
         if (consumer instanceof ShutdownAware aware) {
@@ -214,6 +238,7 @@ final class RouteInputGate {
         }
         if (consumer instanceof SuspendableService suspended && suspended.isSuspended()) {
             suspended.resume();
+            ticks.ifPresent(SkippedTickWarning::resumed);
         } else if (closing == Closing.DEFERRED
                 && configured != ShutdownRoute.Defer
                 && consumer instanceof Consumer deferred) {

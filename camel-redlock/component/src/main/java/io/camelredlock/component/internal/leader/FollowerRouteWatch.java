@@ -63,7 +63,8 @@ final class FollowerRouteWatch {
                     .forEach(route -> LOG.warn(
                             "Route '{}' runs on this member, which does not lead '{}', so it can work beside the leader. Its"
                                     + " ClusteredRoutePolicy does not prevent a start by an operator or by other code. Stop the"
-                                    + " route on this member. To rule this out, begin the route with master: in place of the policy.",
+                                    + " route on this member. To rule this out, begin the route with master: in place of the policy,"
+                                    + " or with a step to redlock:NAME?operation=oncePerTick if it has a cron schedule.",
                             route.getRouteId(),
                             election.namespace()));
         }

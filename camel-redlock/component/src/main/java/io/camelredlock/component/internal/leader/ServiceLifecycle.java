@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.DeafConsumerRestart;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.drain.RunningCompletions;
+import io.camelredlock.component.internal.drain.SkippedTickWarning;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.findings.JobLabels;
 import io.camelredlock.component.internal.findings.RouteFindings;
@@ -42,6 +43,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     private final ClusterViews views;
     private final ServiceMBeans mbeans;
     private final BiConsumer<CamelEngine, ClusterViews> startClusterActions;
+    private final SkippedTickWarning.CronTimes cronTimes;
     private final ViewUsers users = new ViewUsers();
     private final RunningCompletions.Terms terms = this::tokenOf;
 
@@ -52,9 +54,11 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
             LocalMember.EventFactory events,
             Function<ClusterViews, Object> serviceMBean,
             Function<NamespaceElection, Object> viewMBean,
-            BiConsumer<CamelEngine, ClusterViews> startClusterActions) {
+            BiConsumer<CamelEngine, ClusterViews> startClusterActions,
+            SkippedTickWarning.CronTimes cronTimes) {
         this.service = service;
         this.startClusterActions = startClusterActions;
+        this.cronTimes = cronTimes;
         this.partitions = new PartitionRoutes(service::getPartitions);
         this.member = new LocalMember(service, options, events, this::startWatches, this::membersChanged);
         this.views = new ClusterViews(service, member, partitions);
@@ -127,7 +131,8 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
         }
         if (route != null && added.equals(route.getConsumer())) {
             if (RouteNamespaces.isMaster(route)) {
-                MasterRouteShutdown.attachTo(route, this::nanos);
+                MasterRouteShutdown.attachTo(
+                        route, this::nanos, new SkippedTickWarning(route, cronTimes, this::wallMillis));
             }
             DeafConsumerRestart.attachTo(route);
             RunningCompletions.attachTo(route, terms, this::nanos, MasterRouteShutdown::wasDelegateLeftOpen);
@@ -143,6 +148,12 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     private long nanos() {
         return member.engineIfOpen()
                 .map(open -> open.redlock().ticker().nanos())
+                .orElse(0L);
+    }
+
+    private long wallMillis() {
+        return member.engineIfOpen()
+                .map(open -> open.redlock().ticker().wallMillis())
                 .orElse(0L);
     }
 

@@ -52,6 +52,18 @@ public record TickSource(
                 || RouteNamespaces.isMaster(route)) {
             return Optional.empty();
         }
+        return of(route, consumer);
+    }
+
+    /** Returns the next time of a cron schedule behind {@code master:}. Asks Quartz for the present trigger, which may block. */
+    public static Optional<Instant> nextCronTime(Route route, DefaultConsumer delegate, Instant after) {
+        return of(route, delegate)
+                .map(source -> source.withPresentTrigger(after.toEpochMilli(), false))
+                .filter(source -> source.interval == 0)
+                .flatMap(source -> source.schedule.next(after));
+    }
+
+    private static Optional<TickSource> of(Route route, DefaultConsumer consumer) {
         Endpoint endpoint = consumer.getEndpoint();
         if (EndpointInspector.isOf(endpoint, "quartz")) {
             return Optional.of(QuartzSchedule.ofEndpoint(EndpointInspector.sourceOf(endpoint))
@@ -128,10 +140,14 @@ public record TickSource(
 
     /** Asks Quartz for the present trigger, which may block. Returns this source unless its ticks get other names. */
     public TickSource refreshed(long now) {
+        return quartz == null ? this : withPresentTrigger(now, isStarted());
+    }
+
+    private TickSource withPresentTrigger(long now, boolean isRouteStarted) {
         if (quartz == null) {
             return this;
         }
-        quartz.refresh(now, isStarted());
+        quartz.refresh(now, isRouteStarted);
         TickSource present = quartz.source(route);
         return present.interval == interval && present.isKnown() == isKnown() ? this : present;
     }

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.drain;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.apache.camel.Route;
+import org.apache.camel.support.DefaultConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns of a cron tick that fell due while a drain had suspended its {@code master:} route. The next leader's schedule
+ * begins with its term, so no member runs that tick. Thread-safe.
+ *
+ * <p>It notes the next tick when the consumer is suspended, because camel-master has dropped the consumer by the end of
+ * the drain. It warns only at that end, or when the drain is called off, because the tick is not lost before then.
+ */
+public final class SkippedTickWarning {
+
+    /** Reads a consumer's schedule. It comes from outside, because this folder may not use that of the schedules. */
+    @FunctionalInterface
+    public interface CronTimes {
+
+        /** Returns the first fire time after the given one; empty unless the consumer follows a cron schedule. May block. */
+        Optional<Instant> next(Route route, DefaultConsumer consumer, Instant after);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(SkippedTickWarning.class);
+
+    private final Route route;
+    private final CronTimes times;
+    private final LongSupplier wallMillis;
+    private final AtomicReference<@Nullable Instant> next = new AtomicReference<>();
+    private volatile boolean isPause;
+
+    /** The clock returns 0 while the engine is closed. */
+    public SkippedTickWarning(Route route, CronTimes times, LongSupplier wallMillis) {
+        this.route = route;
+        this.times = times;
+        this.wallMillis = wallMillis;
+    }
+
+    /** An operator who pauses a namespace wants its ticks to be skipped. */
+    void drainBegan(boolean isPause) {
+        this.isPause = isPause;
+    }
+
+    /** Notes the first tick that the consumer will not fire. May block. */
+    void suspended(Object consumer) {
+        long now = wallMillis.getAsLong();
+        try {
+            if (now > 0 && consumer instanceof DefaultConsumer scheduler) {
+                next.set(times.next(route, scheduler, Instant.ofEpochMilli(now)).orElse(null));
+            }
+        } catch (RuntimeException | LinkageError unreadable) { // A warning must not disturb the drain.
+            LOG.warn(
+                    "Cannot read the schedule of route '{}', so this member cannot tell whether it skips a tick while"
+                            + " it gives up the leadership",
+                    route.getRouteId(),
+                    unreadable);
+        }
+    }
+
+    /** The drain is called off. Quartz then fires late by itself, but a poller on a cron schedule does not. */
+    void resumed() {
+        if (!EndpointInspector.isOf(route.getEndpoint(), "quartz")) {
+            drainEnded(true);
+        }
+    }
+
+    /** Drops the note of a drain that never ended, because its lease was lost. */
+    void forget() {
+        next.set(null);
+    }
+
+    /** Without the lease, this member cannot know whether another has led at the time of the tick. */
+    void drainEnded(boolean holdsLease) {
+        Instant tick = next.getAndSet(null);
+        if (tick != null && !isPause && tick.toEpochMilli() <= wallMillis.getAsLong()) {
+            LOG.warn(
+                    "Route '{}' skipped its tick of {}, and any since, while this member was giving up the leadership. {}"
+                            + " To lose no more ticks, remove master:, and begin the route with a step to"
+                            + " redlock:NAME?operation=oncePerTick",
+                    route.getRouteId(),
+                    tick,
+                    holdsLease
+                            ? "No member makes up for that."
+                            : "The lease has ended meanwhile, so check whether the next leader ran the job.");
+        }
+    }
+}
