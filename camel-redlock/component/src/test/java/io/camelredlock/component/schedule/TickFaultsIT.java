@@ -12,6 +12,7 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.camel.Exchange;
@@ -62,6 +63,34 @@ final class TickFaultsIT extends TwoTickingContexts {
         assertThat(ended(one).getException()).isNull();
         assertThat(ended(other).getException()).isNull();
         assertThat(work.entries()).containsExactly("1000");
+    }
+
+    @Test
+    void eachTickRunsOrCountsAsDroppedAlthoughRedisLosesItsData(RedisNodes nodes) throws Exception {
+        startBoth(r -> r.from("quartz:report?cron=0/2+*+*+*+*+?")
+                .to(step)
+                .process(exchange -> work.write(tickOf(exchange) + " " + droppedSoFar())));
+        soon().until(() -> work.entries().size() > 1);
+        // A member that has yet to record its run would send the marks again.
+        soon().until(() -> first.component().redlock().leases() + second.component().redlock().leases() == 0);
+        nodes.get(0).kill();
+        long lostAt = System.currentTimeMillis();
+        soon().until(() -> System.currentTimeMillis() > lostAt + 5_000);
+        List<String> before = work.entries();
+
+        nodes.get(0).restartEmpty();
+
+        soon().until(() -> work.entries().size() > before.size());
+        String[] last = before.get(before.size() - 1).split(" ");
+        String[] next = work.entries().get(before.size()).split(" ");
+        long missed = (Long.parseLong(next[0]) - Long.parseLong(last[0])) / 2_000 - 1;
+        assertThat(missed).isPositive();
+        // The member that counts may not have heard of the very last run.
+        assertThat(Long.parseLong(next[1]) - Long.parseLong(last[1])).isBetween(missed, missed + 1);
+    }
+
+    private long droppedSoFar() {
+        return count(first, TICK_DROPPED) + count(second, TICK_DROPPED);
     }
 
     @Test
