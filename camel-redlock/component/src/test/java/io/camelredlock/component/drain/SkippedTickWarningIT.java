@@ -40,13 +40,18 @@ final class SkippedTickWarningIT extends LeavingLeader {
      * the known issue "A Quartz schedule never fires".
      */
     private static final Map<String, String> SOURCES = Map.of(
-            "quartz", "quartz:quartz?cron=" + EACH_SECOND,
-            "once", "quartz:once?cron=" + EACH_SECOND,
-            "spring", "scheduler:spring?scheduler=spring&scheduler.cron=" + EACH_SECOND,
+            "quartz",
+            "quartz:quartz?cron=" + EACH_SECOND,
+            "once",
+            "quartz:once?cron=" + EACH_SECOND,
+            "spring",
+            "scheduler:spring?scheduler=spring&scheduler.cron=" + EACH_SECOND,
             "later",
-                    "quartz:later?cron=0+0+4+1+1+?+2099",
-            "interval", "quartz:interval?trigger.repeatInterval=200",
-            "timer", "timer:timer?period=200");
+            "quartz:later?cron=0+0+4+1+1+?+2099",
+            "interval",
+            "quartz:interval?trigger.repeatInterval=200",
+            "timer",
+            "timer:timer?period=200");
 
     @RegisterExtension
     final CapturedLog log = new CapturedLog();

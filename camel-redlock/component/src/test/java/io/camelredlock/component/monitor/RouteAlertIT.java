@@ -76,7 +76,8 @@ final class RouteAlertIT extends TwoMembers {
     }
 
     private static void send(ProducerTemplate sender, String item) {
-        boolean hasFailed = sender.send("direct:items", exchange -> exchange.getMessage().setBody(item))
+        boolean hasFailed = sender.send(
+                        "direct:items", exchange -> exchange.getMessage().setBody(item))
                 .isFailed();
         assertThat(hasFailed).as(item).isEqualTo(item.equals("fails"));
     }

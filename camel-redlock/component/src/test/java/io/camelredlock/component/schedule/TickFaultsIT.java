@@ -72,7 +72,9 @@ final class TickFaultsIT extends TwoTickingContexts {
                 .process(exchange -> work.write(tickOf(exchange) + " " + droppedSoFar())));
         soon().until(() -> work.entries().size() > 1);
         // A member that has yet to record its run would send the marks again.
-        soon().until(() -> first.component().redlock().leases() + second.component().redlock().leases() == 0);
+        soon().until(() -> first.component().redlock().leases()
+                        + second.component().redlock().leases()
+                == 0);
         nodes.get(0).kill();
         long lostAt = System.currentTimeMillis();
         soon().until(() -> System.currentTimeMillis() > lostAt + 5_000);
@@ -81,8 +83,8 @@ final class TickFaultsIT extends TwoTickingContexts {
         nodes.get(0).restartEmpty();
 
         soon().until(() -> work.entries().size() > before.size());
-        String[] last = before.get(before.size() - 1).split(" ");
-        String[] next = work.entries().get(before.size()).split(" ");
+        String[] last = before.get(before.size() - 1).split(" ", 2);
+        String[] next = work.entries().get(before.size()).split(" ", 2);
         long missed = (Long.parseLong(next[0]) - Long.parseLong(last[0])) / 2_000 - 1;
         assertThat(missed).isPositive();
         // The member that counts may not have heard of the very last run.
