@@ -15,9 +15,9 @@ record Snippet(String comment, String language, String code) {
 
     private static final Pattern SOURCE = Pattern.compile("from: (\\S+)");
 
-    /** The build runs tests, examples and applications, and reads the POMs. A class of the product alone proves nothing. */
-    private static final Pattern RUNS =
-            Pattern.compile(".*/src/test/.*|examples/.*|\\.ci/applications/.*|(.*/)?pom\\.xml");
+    /** The build runs tests, examples, applications and alerts, and reads the POMs. A class of the product alone proves nothing. */
+    private static final Pattern RUNS = Pattern.compile(
+            ".*/src/test/.*|examples/.*|\\.ci/applications/.*|src-docs/monitoring/.*\\.yaml|(.*/)?pom\\.xml");
 
     /** A reader need not copy these lines. */
     private static final Pattern PREAMBLE = Pattern.compile("// SPDX-.*|package .*|/\\*\\*.*|\\*.*");

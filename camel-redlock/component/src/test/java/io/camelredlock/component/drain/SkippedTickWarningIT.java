@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.camel.Suspendable;
+import org.apache.camel.component.quartz.QuartzConsumer;
 import org.apache.camel.support.service.ServiceHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,9 @@ final class SkippedTickWarningIT extends LeavingLeader {
 
     private static final String EACH_SECOND = "*+*+*+*+*+?";
     private static final String WARNING = "skipped its tick of ";
+
+    /** On Camel 4.14.0, Quartz fires on while the member gives up one namespace. A stop of the context stops it at once. */
+    private static final boolean SUSPENDS_QUARTZ = Suspendable.class.isAssignableFrom(QuartzConsumer.class);
 
     /**
      * The last three routes are controls: their ticks are not due, or follow no calendar. {@code cron:} is missing because of
@@ -63,16 +68,19 @@ final class SkippedTickWarningIT extends LeavingLeader {
         Instant before = Instant.now();
 
         CompletableFuture<Void> ending = beginToEnd(how);
-        Instant suspended = letATickFallDue();
+        letATickFallDue();
+        Instant drainEnds = Instant.now();
         workMayEnd.countDown();
         ending.join();
         a.close();
 
-        assertThat(warnedRoutes()).containsExactlyInAnyOrder("quartz", "once", "spring");
+        boolean firesOn = !SUSPENDS_QUARTZ && List.of("resign", "disable").contains(how);
+        assertThat(warnedRoutes())
+                .containsExactlyInAnyOrderElementsOf(firesOn ? List.of("spring") : List.of("quartz", "once", "spring"));
         assertThat(warnings()).allSatisfy(line -> {
             assertThat(line).contains("WARN", "No member makes up for that", "remove master:", "oncePerTick");
             assertThat(Instant.parse(line.replaceAll(".*" + WARNING + "([^,]+),.*", "$1")))
-                    .isBetween(before, suspended.plusSeconds(1));
+                    .isBetween(before, drainEnds);
         });
     }
 
@@ -93,14 +101,15 @@ final class SkippedTickWarningIT extends LeavingLeader {
     @Test
     void aRouteThatAnOperatorHasStoppedGetsNone() throws Exception {
         startWork();
-        a.context.getRouteController().stopRoute("once");
+        a.context.getRouteController().stopRoute("spring");
 
         end("disable");
         letATickFallDue();
         workMayEnd.countDown();
         awaitEndOfLease();
 
-        assertThat(warnedRoutes()).containsExactlyInAnyOrder("quartz", "spring");
+        assertThat(warnedRoutes())
+                .containsExactlyInAnyOrderElementsOf(SUSPENDS_QUARTZ ? List.of("quartz", "once") : List.of());
     }
 
     @Test
@@ -114,7 +123,7 @@ final class SkippedTickWarningIT extends LeavingLeader {
         awaitEndOfLease();
         workMayEnd.countDown();
 
-        await().atMost(PATIENCE).until(() -> warnedRoutes().contains("quartz"));
+        await().atMost(PATIENCE).until(() -> warnedRoutes().contains("spring"));
         assertThat(warnings()).allMatch(line -> line.contains("check whether the next leader ran the job"));
     }
 
@@ -157,15 +166,15 @@ final class SkippedTickWarningIT extends LeavingLeader {
     private Instant letATickFallDue() {
         await("the drain")
                 .atMost(PATIENCE)
-                .until(() -> SOURCES.keySet().stream()
-                        .allMatch(id -> isSuspended(id)
-                                || a.context
-                                        .getRouteController()
-                                        .getRouteStatus(id)
-                                        .isStopped()));
+                .until(() -> isSuspended("timer") && SOURCES.keySet().stream().allMatch(this::isClosedIfPossible));
         Instant suspended = Instant.now();
         await().atMost(PATIENCE).until(() -> Instant.now().isAfter(suspended.plus(Duration.ofMillis(1_500))));
         return suspended;
+    }
+
+    private boolean isClosedIfPossible(String routeId) {
+        Object consumer = MasterRouteShutdown.delegateOf(a.context.getRoute(routeId));
+        return !(consumer instanceof Suspendable && ServiceHelper.isStarted(consumer));
     }
 
     private boolean isSuspended(String routeId) {

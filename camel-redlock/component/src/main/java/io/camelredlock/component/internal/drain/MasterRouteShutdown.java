@@ -191,7 +191,9 @@ public final class MasterRouteShutdown implements Service, ShutdownAware {
         }
         delegate.awaitStart();
         if (!input.canFinish()) {
+            Object open = input.wasLeftOpen() ? delegateOf(route) : null;
             master.stop();
+            input.firesNoMore(open); // The Quartz consumer of Camel 4.14.0 cannot be suspended.
         }
     }
 

@@ -208,13 +208,16 @@ final class RouteInputGate {
         boolean stops = EarlyConsumerStop.isEnabledFor(route)
                 && consumer instanceof Consumer running
                 && earlyStop.begin(running);
+        if (stops) {
+            firesNoMore(consumer);
+        }
         return stops ? Closing.STOPPED : Closing.IMPOSSIBLE;
     }
 
     private boolean suspend(Object consumer) {
         try {
-            if (ServiceHelper.suspendService(consumer) && endsTerm()) {
-                ticks.ifPresent(warning -> warning.suspended(consumer));
+            if (ServiceHelper.suspendService(consumer)) {
+                firesNoMore(consumer);
             }
             return true;
         } catch (RuntimeException failed) {
@@ -226,9 +229,11 @@ final class RouteInputGate {
         }
     }
 
-    /** Otherwise somebody stops this route alone, and the member may go on leading for days. */
-    private boolean endsTerm() {
-        return givingUp || contextStops || route.getCamelContext().isSuspending();
+    /** Notes the consumer's next tick, unless somebody stops this route alone: the member may then lead for days. May block. */
+    void firesNoMore(@Nullable Object consumer) {
+        if (givingUp || contextStops || route.getCamelContext().isSuspending()) {
+            ticks.ifPresent(warning -> warning.closed(consumer));
+        }
     }
 
     private void resume(@Nullable Object consumer) {

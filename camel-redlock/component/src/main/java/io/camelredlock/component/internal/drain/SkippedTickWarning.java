@@ -13,10 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of a cron tick that fell due while a drain had suspended its {@code master:} route. The next leader's schedule
+ * Warns of a cron tick that fell due while a drain had closed its {@code master:} route. The next leader's schedule
  * begins with its term, so no member runs that tick. Thread-safe.
  *
- * <p>It notes the next tick when the consumer is suspended, because camel-master has dropped the consumer by the end of
+ * <p>It notes the next tick when the consumer is closed, because camel-master has dropped the consumer by the end of
  * the drain. It warns only at that end, or when the drain is called off, because the tick is not lost before then.
  */
 public final class SkippedTickWarning {
@@ -50,7 +50,7 @@ public final class SkippedTickWarning {
     }
 
     /** Notes the first tick that the consumer will not fire. May block. */
-    void suspended(Object consumer) {
+    void closed(@Nullable Object consumer) {
         long now = wallMillis.getAsLong();
         try {
             if (now > 0 && consumer instanceof DefaultConsumer scheduler) {
