@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.model.AggregateDefinition;
 import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.processor.OnCompletionProcessor;
+import org.apache.camel.spi.ShutdownAware;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,11 +69,15 @@ final class StepCuresIT extends CuredMembers {
         assertThat(journal.entries()).containsSubsequence("1", "2", "3");
     }
 
+    /** Where Camel counts parallel completions, they have no finding, and so must need no cure. */
     @Test
-    void aLeaderWaitsForACompletionOnItsOwnThread() throws Exception {
+    @Tag("camel-contract")
+    void aLeaderWaitsForACompletion() throws Exception {
+        boolean isCounted = ShutdownAware.class.isAssignableFrom(OnCompletionProcessor.class);
         start(r -> r.from(ONCE)
                 .log("work")
                 .onCompletion()
+                .parallelProcessing(isCounted)
                 .process(journal.workUntil(workMayEnd, "work"))
                 .process(journal.step("done")));
         assertThat(Findings.of(a.context)).isEmpty();

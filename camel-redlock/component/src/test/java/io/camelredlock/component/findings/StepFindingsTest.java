@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.Findings;
+import io.camelredlock.component.fixture.TestRoutes;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.camel.ExchangePattern;
@@ -159,6 +162,26 @@ final class StepFindingsTest extends RoutesAtRest {
                             .to("kamelet:book");
                 }))
                 .isEqualTo(clustersAll ? List.of("slips:kamelet-stops-first") : List.of());
+    }
+
+    @Test
+    void aSupervisingControllerHidesNoOtherRoute() throws Exception {
+        member.context
+                .getRouteController()
+                .supervising()
+                .setInitialDelay(Duration.ofHours(1).toMillis());
+        member.service.setClusterActions(true);
+        member.addService()
+                .route(TestRoutes.of(r -> {
+                    r.routeTemplate("plain").from("timer:a").to("kamelet:sink");
+                    underPolicy(r, "everywhere", "kamelet:plain");
+                    r.from("master:stock:timer:b").log("stock");
+                    r.from("direct:c").routeId("labelled").to("redlock:stock" + TICK);
+                }))
+                .start();
+
+        assertThat(Findings.of(member.context))
+                .containsExactly("everywhere:kamelet-runs-on-followers", "labelled:job-label-is-namespace");
     }
 
     @ParameterizedTest

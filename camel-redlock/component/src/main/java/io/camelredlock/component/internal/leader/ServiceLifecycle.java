@@ -12,6 +12,7 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.findings.JobLabels;
 import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.component.internal.fitness.ConsumerEvents;
+import io.camelredlock.component.internal.outline.RouteOutlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -94,7 +95,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     private boolean canPause(String namespace) {
         return service.isClusterActions()
                 && (views.peek(namespace).isPresent()
-                        || !views.routesOf(namespace).isEmpty());
+                        || RouteOutlines.of(service.getCamelContext()).links().hasNamespace(namespace));
     }
 
     public void start() {

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.outline;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,14 +15,18 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.util.StringHelper;
 
-/** An index of which routes send to which, by a call or through a queue. It spares a check the look at every route. Thread-safe. */
+/**
+ * An index of which routes send to which, by a call or through a queue, and of their namespaces. It spares a check the look at
+ * every route. Thread-safe.
+ */
 public final class RouteLinks {
 
-    private record Ends(String source, List<String> targets) {}
+    private record Ends(String source, List<String> targets, List<String> namespaces) {}
 
     private final Map<Route, Ends> byRoute = new HashMap<>();
     private final Map<String, Set<Route>> readers = new HashMap<>();
     private final Map<String, Set<Route>> senders = new HashMap<>();
+    private final Map<String, Set<Route>> byNamespace = new HashMap<>();
 
     RouteLinks() {}
 
@@ -31,15 +36,23 @@ public final class RouteLinks {
                 .flatMap(step -> step.targets.stream())
                 .map(RouteLinks::nameOf)
                 .toList();
-        add(route, new Ends(nameOf(new OutlineStep.Target(from.getEndpointUri(), from)), targets));
+        add(
+                route,
+                new Ends(
+                        nameOf(new OutlineStep.Target(from.getEndpointUri(), from)),
+                        targets,
+                        RouteNamespaces.namespacesOf(route).toList()));
     }
 
     private synchronized void add(Route route, Ends ends) {
         byRoute.put(route, ends);
-        readers.computeIfAbsent(ends.source(), first -> new LinkedHashSet<>()).add(route);
-        ends.targets()
-                .forEach(name -> senders.computeIfAbsent(name, first -> new LinkedHashSet<>())
-                        .add(route));
+        add(readers, ends.source(), route);
+        ends.targets().forEach(name -> add(senders, name, route));
+        ends.namespaces().forEach(name -> add(byNamespace, name, route));
+    }
+
+    private static void add(Map<String, Set<Route>> index, String name, Route route) {
+        index.computeIfAbsent(name, first -> new LinkedHashSet<>()).add(route);
     }
 
     synchronized void remove(Route route) {
@@ -47,11 +60,17 @@ public final class RouteLinks {
         if (ends != null) {
             remove(readers, ends.source(), route);
             ends.targets().forEach(name -> remove(senders, name, route));
+            ends.namespaces().forEach(name -> remove(byNamespace, name, route));
         }
     }
 
     private static void remove(Map<String, Set<Route>> index, String name, Route route) {
         index.computeIfPresent(name, (key, all) -> all.remove(route) && all.isEmpty() ? null : all);
+    }
+
+    /** Whether a route works under the namespace, even if a supervising controller has yet to start it. */
+    public synchronized boolean hasNamespace(String name) {
+        return byNamespace.containsKey(name);
     }
 
     /** Returns the routes that consume what a step sends to this target. */
