@@ -72,7 +72,9 @@ final class SkippedTickWarningIT extends LeavingLeader {
         Instant drainEnds = Instant.now();
         workMayEnd.countDown();
         ending.join();
-        a.close();
+        if (!how.equals("stop")) {
+            awaitEndOfLease();
+        }
 
         boolean firesOn = !SUSPENDS_QUARTZ && List.of("resign", "disable").contains(how);
         assertThat(warnedRoutes())
@@ -116,6 +118,8 @@ final class SkippedTickWarningIT extends LeavingLeader {
     void withoutItsLeaseTheMemberDoesNotClaimThatNobodyRanTheTick() throws Exception {
         a.withShortTtl();
         startWork();
+        // On Camel 4.14.0 it would fire on, and the drain would wait for a tick that waits for Redis.
+        a.context.getRouteController().stopRoute("once");
 
         end("disable");
         letATickFallDue();
