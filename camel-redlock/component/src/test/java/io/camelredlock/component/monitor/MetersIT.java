@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.TestMember;
+import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.internal.engine.FeatureCounters;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
@@ -23,8 +24,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -50,7 +53,14 @@ final class MetersIT {
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(3);
 
-    private final MeterRegistry registry = new SimpleMeterRegistry();
+    private final List<String> removed = new CopyOnWriteArrayList<>();
+    private final MeterRegistry registry = new SimpleMeterRegistry() {
+        @Override
+        public Meter remove(Meter meter) {
+            removed.add(meter.getId().getName());
+            return super.remove(meter);
+        }
+    };
     private TestMember a;
 
     @BeforeEach
@@ -202,6 +212,24 @@ final class MetersIT {
         assertThat(namesIn(alerts)).hasSizeGreaterThan(5);
         assertThat(prometheusNames()).containsAll(namesIn(alerts));
         assertThat(labels()).containsAll(labelsIn(alerts));
+    }
+
+    /** What the engine has kept in the heap shows in what it removes at its end. */
+    @Test
+    void keepsTheGaugesOfAReloadedJobOnlyOnce() throws Exception {
+        for (int load = 0; load < 3; load++) {
+            a.route(TestRoutes.of(r -> r.from("quartz:report?cron=0+0+3+*+*+?")
+                    .routeId("report")
+                    .to("redlock:report?operation=oncePerTick")));
+            await().ignoreExceptions().atMost(PATIENCE).until(() -> gauge("redlock.tick.due.seconds") > 0);
+            a.context.getRouteController().stopRoute("report");
+            a.context.removeRoute("report");
+            await().atMost(PATIENCE).until(() -> Double.isNaN(gauge("redlock.tick.due.seconds")));
+        }
+
+        a.close();
+
+        assertThat(removed).filteredOn("redlock.tick.due.seconds"::equals).hasSize(1);
     }
 
     /** Some meters appear only with the feature that they measure. */

@@ -25,10 +25,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -62,7 +60,10 @@ final class MicrometerMeters extends Meters {
 
     private final MeterRegistry registry;
     private final Tags tags;
-    private final Queue<Meter> meters = new ConcurrentLinkedQueue<>();
+
+    /** A set, because each reload of a job registers its gauges again. */
+    private final Set<Meter> meters = ConcurrentHashMap.newKeySet();
+
     private final Map<String, List<Timer>> votes = new ConcurrentHashMap<>();
 
     // The timers of the engine's rounds, indexed by the ordinal of the result.
