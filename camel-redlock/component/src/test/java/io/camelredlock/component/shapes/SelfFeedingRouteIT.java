@@ -11,6 +11,7 @@ import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
 import java.lang.ref.WeakReference;
@@ -24,16 +25,18 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A route that sends each page on to itself leaves the finished pages to the collector, whichever feature they have met. */
-@Isolated("forces collections")
+@Isolated("forces collections, and reads the log")
 @Tag("slow")
 final class SelfFeedingRouteIT extends OneLockContext {
 
@@ -63,8 +66,14 @@ final class SelfFeedingRouteIT extends OneLockContext {
 
     private final List<WeakReference<Object>> pages = new CopyOnWriteArrayList<>();
     private final RedlockClusterService cluster = new RedlockClusterService();
+    private final CapturedLog log = new CapturedLog();
     private int rounds = 1_000;
     private boolean guardsOnlyParts;
+
+    @AfterEach
+    void restoreLog() {
+        log.close();
+    }
 
     static Stream<Arguments> cases() {
         return Stream.of(Guard.values())
@@ -76,17 +85,22 @@ final class SelfFeedingRouteIT extends OneLockContext {
     @Tag("lengthy")
     void afterAFeatureInTheFirstRound(Guard guard, Feed feed, RedisNodes nodes) throws Exception {
         assertThatPagesAreCollected(guard, feed, NEXT, nodes);
+
+        assertThat(warnings()).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     @Tag("lengthy")
     void withAFeatureInEachRound(Guard guard, Feed feed, RedisNodes nodes) throws Exception {
-        if (feed == Feed.QUEUE && MOVING.contains(guard)) {
+        boolean pilesUp = feed == Feed.QUEUE && MOVING.contains(guard);
+        if (pilesUp) {
             // See src-docs/reference/known-issues.md#a-route-that-feeds-itself-slows-down.
             rounds = 150;
         }
         assertThatPagesAreCollected(guard, feed, "direct:guarded", nodes);
+
+        assertThat(warnings()).hasSize(pilesUp ? 1 : 0);
     }
 
     @ParameterizedTest
@@ -95,6 +109,36 @@ final class SelfFeedingRouteIT extends OneLockContext {
     void withAFeatureInAPartOfEachRound(Guard guard, RedisNodes nodes) throws Exception {
         guardsOnlyParts = true;
         assertThatPagesAreCollected(guard, Feed.QUEUE, "direct:parts", nodes);
+
+        assertThat(warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0", "101, 1"})
+    void warnsAfterAHundredRoundsThatEachTakeALock(int count, int expected, RedisNodes nodes) throws Exception {
+        rounds = count;
+        assertThatPagesAreCollected(Guard.LOCK, Feed.QUEUE, "direct:guarded", nodes);
+
+        assertThat(warnings())
+                .hasSize(expected)
+                .allMatch(line -> line.contains("inside a split, or use RedlockPolicy"));
+    }
+
+    @Test
+    @Tag("lengthy")
+    void aLoopThatFillsAQueueWithLocksGetsNoWarning() throws Exception {
+        locks.start(TestRoutes.of(r -> {
+            r.from("direct:start")
+                    .loop(120)
+                    .to("redlock:page?lockName=page-${exchangeProperty.CamelLoopIndex}")
+                    .to("seda:pages");
+            r.from("seda:pages?pollTimeout=50").process(exchange -> workMayEnd.await());
+        }));
+
+        locks.template().sendBody("direct:start", "first");
+
+        assertThat(List.of("page-0", "page-119")).allMatch(locks::isHeld);
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -105,6 +149,12 @@ final class SelfFeedingRouteIT extends OneLockContext {
         assertThat(locks.isHeld("pages")).isTrue();
         workMayEnd.countDown();
         locks.awaitFree("pages");
+    }
+
+    private List<String> warnings() {
+        return log.lines().stream()
+                .filter(line -> line.matches(".*WARN.*feeds itself.*"))
+                .toList();
     }
 
     private void assertThatPagesAreCollected(Guard guard, Feed feed, String afterPage, RedisNodes nodes)

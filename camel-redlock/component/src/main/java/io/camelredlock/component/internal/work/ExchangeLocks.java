@@ -45,6 +45,9 @@ public final class ExchangeLocks extends OrderedCompletion
     private static final ProtectedExchangeProperty<ExchangeLocks> PASSED_ON =
             new ProtectedExchangeProperty<>("CamelRedlockPassedOn");
 
+    /** Only a route that feeds itself carries the locks of so many earlier exchanges. */
+    private static final int MANY_ROUNDS = 100;
+
     private final LockSet held = new LockSet();
     private final String exchangeId;
     private volatile boolean sequentialParts;
@@ -176,11 +179,21 @@ public final class ExchangeLocks extends OrderedCompletion
         ExchangeLocks own = new ExchangeLocks(exchange);
         List<ExchangeLocks> levels = open(exchange);
         levels.removeIf(level -> level.latest != null && !level.isOpen()); // A loop that sends would collect them.
+        if (levels.size() >= MANY_ROUNDS && countCarried(levels, exchange) >= MANY_ROUNDS) {
+            RouteShapeWarnings.locksPileUp(ExchangeHelper.getRoute(exchange), MANY_ROUNDS);
+        }
         levels.add(0, own);
         SEEN.set(exchange, levels);
         exchange.getExchangeExtension().addOnCompletion(own.first); // Camel runs the later one first.
         exchange.getExchangeExtension().addOnCompletion(own);
         return own;
+    }
+
+    /** Counts the locks that have moved to this exchange. A loop that fills a queue sees many too, but has sent them away. */
+    private static long countCarried(List<ExchangeLocks> levels, Exchange exchange) {
+        return levels.stream()
+                .filter(level -> level.latest != null && level.isOwnedBy(exchange))
+                .count();
     }
 
     private static List<ExchangeLocks> open(Exchange exchange) {

@@ -130,6 +130,18 @@ public final class RouteShapeWarnings {
         }
     }
 
+    static void locksPileUp(@Nullable Route route, int rounds) {
+        if (route != null && isFirst(route, "rounds")) {
+            LOG.warn(
+                    "Route '{}' feeds itself through a queue, and its exchange now carries the locks, permits, keys or ticks"
+                            + " of {} rounds. They stay held until the last round, and each round gets slower. Take them"
+                            + " inside a split, or use RedlockPolicy, and send to the queue afterwards. This warning"
+                            + " appears once for each route",
+                    route.getRouteId(),
+                    rounds);
+        }
+    }
+
     public static void partsHoldAllPermits(Exchange part) {
         Route route = ExchangeHelper.getRoute(part);
         if (route != null && isFirst(route, "permits")) {
