@@ -7,15 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.FeedEndpoint;
 import io.camelredlock.component.fixture.JmsBroker;
-import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.internal.camel.CamelVersionCheck;
-import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.camel.cluster.CamelClusterEventListener;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -90,6 +87,34 @@ final class HungStopIT extends WatchedMembers {
         await().atMost(PATIENCE).untilTrue(onDuty);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    @Tag("lengthy")
+    void aLoneLeaderKeepsItsLeaseUntilItsListenersHaveEnded(Setup setup, RedisNodes nodes) throws Exception {
+        use(setup);
+        meetOtherMemberWithSlowListener(leadAgainAfterOutage(nodes));
+
+        assertKeepsLease(4);
+        assertThat(journal.has("b")).isFalse();
+        dutiesMayEnd.complete(true);
+
+        awaitEntry("b");
+    }
+
+    @Test
+    @Tag("lengthy")
+    void itLeadsAgainIfTheOtherMemberHasLeftMeanwhile(RedisNodes nodes) throws Exception {
+        AtomicBoolean onDuty = leadAgainAfterOutage(nodes);
+        meetOtherMemberWithSlowListener(onDuty);
+        b.close();
+        await().atMost(PATIENCE).until(() -> a.peek("orders").getMembers().size() == 1);
+        assertKeepsLease(1);
+
+        dutiesMayEnd.complete(true);
+
+        await().atMost(PATIENCE).untilTrue(onDuty);
+    }
+
     @Test
     void aLoneMemberWhoseStopHasEndedConsumesAndKeepsItsTerm(RedisNodes nodes) throws Exception {
         leadAgainAfterOutage(nodes);
@@ -118,14 +143,7 @@ final class HungStopIT extends WatchedMembers {
     /** Returns what a listener of the application has last heard. */
     private AtomicBoolean leadAgainAfterOutage(RedisNodes nodes) throws Exception {
         hangInConsumer(0);
-        AtomicBoolean onDuty = new AtomicBoolean();
-        a.view("orders").addEventListener((CamelClusterEventListener.Leadership)
-                (view, leader) -> onDuty.set(view.getLocalMember().isLeader()));
-        nodes.forEach(RedisNode::freeze);
-        await("the stop counts as hung").during(TestMember.TTL).atMost(PATIENCE).untilFalse(onDuty);
-        nodes.forEach(RedisNode::thaw);
-        await().atMost(PATIENCE).untilTrue(onDuty);
-        return onDuty;
+        return loseAndRegainLease(nodes);
     }
 
     private boolean hasNoLease() {

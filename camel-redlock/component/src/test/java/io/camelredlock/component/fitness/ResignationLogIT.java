@@ -5,10 +5,14 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.fixture.FeedEndpoint;
 import io.camelredlock.component.fixture.FlakyDatabase;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.CapturedLog;
+import io.camelredlock.testkit.RedisNodes;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -62,5 +66,58 @@ final class ResignationLogIT extends WatchedMembers {
         }
 
         awaitEntry("b");
+    }
+
+    @Test
+    void namesTheListenerThatKeepsALoneLeadersLeaseUntilAnOperatorAbandonsIt(RedisNodes nodes) throws Exception {
+        a.context.getShutdownStrategy().setTimeout(1);
+        try (CapturedLog log = new CapturedLog()) {
+            meetOtherMemberWithSlowListener(leadBesideHungStop(nodes));
+
+            assertKeepsLease(4);
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(keptLeases(log))
+                            .singleElement()
+                            .asString()
+                            .contains("a listener of the application (" + WatchedMembers.class.getName(), "abandon")
+                            .doesNotContain("resignWhenStuck"));
+        }
+
+        admin.abandon("orders");
+
+        awaitEntry("b");
+    }
+
+    @Test
+    @Tag("lengthy")
+    void doesNotWarnOfAListenerThatEndsWithinTheShutdownTimeout(RedisNodes nodes) throws Exception {
+        try (CapturedLog log = new CapturedLog()) {
+            meetOtherMemberWithSlowListener(leadBesideHungStop(nodes));
+            assertKeepsLease(2);
+
+            dutiesMayEnd.complete(true);
+
+            awaitEntry("b");
+            assertThat(keptLeases(log)).isEmpty();
+        }
+    }
+
+    private AtomicBoolean leadBesideHungStop(RedisNodes nodes) throws Exception {
+        String feed = FeedEndpoint.addTo(a, "orders", journal)
+                .suspendable()
+                .stopWaitsForExchange(true)
+                .getEndpointUri();
+        a.route(TestRoutes.of(r -> from(r, "work", feed).process(exchange -> hang("a"))))
+                .start();
+        a.context.createProducerTemplate().sendBody(feed, "7");
+        awaitEntry("a hangs");
+        return loseAndRegainLease(nodes);
+    }
+
+    private static List<String> keptLeases(CapturedLog log) {
+        return log.lines().stream()
+                .filter(line -> line.matches(".*WARN.*keeps the lease.*"))
+                .toList();
     }
 }

@@ -13,20 +13,26 @@ import io.camelredlock.component.fixture.FlakyDatabase;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.fixture.TwoMembers;
+import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.spi.RoutePolicy;
 import org.apache.camel.support.EventNotifierSupport;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Two members with a short ttl and a database each, and what an operator sees of the first. */
@@ -44,6 +50,7 @@ abstract class WatchedMembers extends TwoMembers {
 
     final MeterRegistry meters = new SimpleMeterRegistry();
     final List<String> losses = new CopyOnWriteArrayList<>();
+    final CompletableFuture<Boolean> dutiesMayEnd = new CompletableFuture<>();
     FlakyDatabase databaseOfA;
     FlakyDatabase databaseOfB;
     RedlockAdmin admin;
@@ -65,6 +72,11 @@ abstract class WatchedMembers extends TwoMembers {
                 }
             }
         });
+    }
+
+    @AfterEach
+    void endDuties() {
+        dutiesMayEnd.complete(true);
     }
 
     void use(Setup chosen) {
@@ -111,6 +123,29 @@ abstract class WatchedMembers extends TwoMembers {
                 journal.write(who + " ignores an interrupt");
             }
         }
+    }
+
+    /** Returns what a listener of the application has last heard. */
+    AtomicBoolean loseAndRegainLease(RedisNodes nodes) throws Exception {
+        AtomicBoolean onDuty = new AtomicBoolean();
+        a.view("orders").addEventListener((CamelClusterEventListener.Leadership)
+                (view, leader) -> onDuty.set(view.getLocalMember().isLeader()));
+        nodes.forEach(RedisNode::freeze);
+        await("the stop counts as hung").during(TestMember.TTL).atMost(PATIENCE).untilFalse(onDuty);
+        nodes.forEach(RedisNode::thaw);
+        await().atMost(PATIENCE).untilTrue(onDuty);
+        return onDuty;
+    }
+
+    /** Gives a a listener that needs until {@link #dutiesMayEnd} for a loss, and starts b, for which a steps down. */
+    void meetOtherMemberWithSlowListener(AtomicBoolean onDuty) throws Exception {
+        a.peek("orders").addEventListener((CamelClusterEventListener.Leadership) (view, leader) -> {
+            if (!view.getLocalMember().isLeader()) {
+                dutiesMayEnd.join();
+            }
+        });
+        startPolling(b);
+        await().atMost(PATIENCE).untilFalse(onDuty);
     }
 
     static RedlockLeadershipPolicy stuckAfter(long millis) {

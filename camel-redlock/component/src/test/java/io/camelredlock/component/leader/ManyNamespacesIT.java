@@ -5,13 +5,19 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** One member that leads a thousand namespaces. */
+/** What namespaces cost a member: a thousand that it leads, and those whose routes were removed. */
 @Isolated("counts the threads and the heap of the JVM")
 @Tag("slow")
 final class ManyNamespacesIT {
@@ -70,6 +76,37 @@ final class ManyNamespacesIT {
 
             await().atMost(PATIENCE).until(() -> journal.count("event") == 100);
             assertThat(Thread.activeCount() - before).isLessThan(MOST_THREADS);
+        }
+    }
+
+    @Test
+    void theRoutesOfRemovedNamespacesLeaveTheHeapAndTheirGaugesStay(RedisNodes nodes) throws Exception {
+        Journal journal = new Journal();
+        MeterRegistry meters = new SimpleMeterRegistry();
+        List<String> tenants = List.of("north", "south", "west");
+        List<WeakReference<Object>> routes = new ArrayList<>();
+        try (TestMember a = TestMember.of(nodes, "a")) {
+            a.context.getRegistry().bind("meters", meters);
+            a.start();
+            for (String tenant : tenants) {
+                a.route(TestRoutes.master(tenant, tenant, journal.step(tenant)));
+                await().atMost(PATIENCE).until(() -> journal.has(tenant));
+                routes.add(new WeakReference<>(a.context.getRoute(tenant)));
+            }
+            new RedlockAdmin(a.context, null, "a test").abandon("west");
+
+            for (String tenant : tenants) {
+                a.context.getRouteController().stopRoute(tenant);
+                assertThat(a.context.removeRoute(tenant)).isTrue();
+            }
+
+            await().pollInterval(Duration.ofMillis(500)).atMost(PATIENCE).untilAsserted(() -> {
+                System.gc();
+                assertThat(routes).extracting(route -> route.refersTo(null)).containsOnly(true);
+            });
+            assertThat(meters.get("redlock.leader").gauges())
+                    .extracting(Gauge::value)
+                    .containsExactly(0.0, 0.0, 0.0);
         }
     }
 

@@ -39,7 +39,8 @@ public interface FitnessPort {
     /** Whether all listeners have seen all changes and have returned. */
     boolean areListenersSettled();
 
-    boolean isApplicationListenerBusy();
+    /** Names the application's listeners that have not yet returned from the news of a loss. */
+    List<String> busyListeners();
 
     /** Whether the namespace has a single route, which Camel still stops after the end of a term. */
     boolean isOnlyRouteStopping();
@@ -51,6 +52,9 @@ public interface FitnessPort {
 
     /** Steps down, drains, and competes again after the pause. Has no effect unless this member leads. */
     void resign(Duration pause);
+
+    /** Tells the listeners of a running drain now, although its work has not ended. */
+    void stopWaitingForWork();
 
     /** Tells the listeners of a running drain, and leaves the lease to expire. */
     void abandonDrain();

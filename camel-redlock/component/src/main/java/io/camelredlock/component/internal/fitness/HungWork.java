@@ -58,9 +58,8 @@ final class HungWork {
                     ? new RouteWorkSnapshot(Activity.BUSY, reading.waitsFor())
                     : reading;
         }
-        List<String> others = election.isApplicationListenerBusy()
-                ? List.of("a listener of the application")
-                : withoutOption.get().waitsFor();
+        List<String> listeners = election.busyListeners();
+        List<String> others = listeners.isEmpty() ? withoutOption.get().waitsFor() : listeners;
         if (others.isEmpty()) {
             return new RouteWorkSnapshot(Activity.FORCED, reading.waitsFor());
         }
@@ -72,6 +71,22 @@ final class HungWork {
                     SafeText.line(String.join(", ", others)));
         }
         return new RouteWorkSnapshot(Activity.BUSY, others);
+    }
+
+    /** Corrects a reading of a drain that waits only for the application's listeners, because its route never ran in this term. */
+    RouteWorkSnapshot reviewListeners(RouteWorkSnapshot reading, boolean isOverdue) {
+        List<String> listeners = election.busyListeners();
+        if (listeners.isEmpty()) {
+            return reading;
+        }
+        if (isOverdue && hasWarned.compareAndSet(false, true)) {
+            LOG.warn(
+                    "This member keeps the lease of '{}', because {} has not returned within Camel's shutdown timeout."
+                            + " No other member can lead meanwhile. The action abandon ends this wait",
+                    SafeText.line(election.namespace()),
+                    SafeText.line(String.join(", ", listeners)));
+        }
+        return new RouteWorkSnapshot(Activity.BUSY, listeners);
     }
 
     /**

@@ -47,7 +47,20 @@ import org.slf4j.LoggerFactory;
 public final class LeaderFitness {
 
     /** A term that ends because its work hangs. */
-    private record Hang(long term, String reason, long overdueNanos, HungWork work) {}
+    private record Hang(long term, String reason, long overdueNanos, HungWork work) {
+
+        boolean isOfEarlierStop() {
+            return reason.equals(EARLIER_STOP);
+        }
+
+        RouteWorkSnapshot review(RouteWorkSnapshot reading, long now) {
+            boolean isOverdue = now - overdueNanos >= 0;
+            return isOfEarlierStop() ? work.reviewListeners(reading, isOverdue) : work.review(reading, isOverdue);
+        }
+    }
+
+    private static final String EARLIER_STOP =
+            "because the consumer of its route has not stopped since an earlier term";
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFitness.class);
     private static final long SHORTEST_LIMIT_MILLIS = 2_000;
@@ -183,11 +196,8 @@ public final class LeaderFitness {
         boolean standsAside = stopOutlastsLease
                 && now - stopBeganNanos > HUNG_STOP.toNanos()
                 && (hasLeftWork() || election.hasOtherMembers());
-        if (standsAside && hasLease && (leads || election.isDraining())) {
-            String reason = "because the consumer of its route has not stopped since an earlier term";
-            hang = new Hang(election.term(), reason, now, new HungWork(election));
-            election.resign(PAUSE);
-            election.abandonDrain();
+        if ((standsAside || waitsForListeners()) && hasLease && (leads || election.isDraining())) {
+            leaveAfterListeners(now);
         }
         if (standsAside && !cannotStart) {
             LOG.info(
@@ -195,6 +205,23 @@ public final class LeaderFitness {
                     name());
         }
         cannotStart = standsAside;
+    }
+
+    /** Leaves the lease to expire once the application's listeners have ended their duties. Until then, each decision asks again. */
+    private void leaveAfterListeners(long now) {
+        if (!waitsForListeners()) {
+            long overdue = now + TimeUnit.NANOSECONDS.convert(election.shutdownTimeout());
+            hang = new Hang(election.term(), EARLIER_STOP, overdue, new HungWork(election));
+            election.resign(PAUSE);
+            election.stopWaitingForWork();
+        }
+        if (election.busyListeners().isEmpty()) {
+            election.abandonDrain();
+        }
+    }
+
+    private boolean waitsForListeners() {
+        return presentHang().filter(Hang::isOfEarlierStop).isPresent();
     }
 
     private void lookForFailures() {
@@ -330,9 +357,13 @@ public final class LeaderFitness {
 
     /** Corrects a reading of the drain if a route is stuck. May block. */
     public RouteWorkSnapshot review(RouteWorkSnapshot reading) {
-        return presentHang()
-                .map(known -> known.work().review(reading, nanos() - known.overdueNanos() >= 0))
-                .orElse(reading);
+        return presentHang().map(known -> known.review(reading, nanos())).orElse(reading);
+    }
+
+    /** Lets go of the routes of earlier terms. Call it only while no drain runs. */
+    public void forgetPastDrains() {
+        draining = null;
+        hang = null;
     }
 
     /** Notes that the drain is about to leave the lease to expire. */

@@ -269,6 +269,19 @@ public final class NamespaceElection implements ElectionHandle {
 
     void checkFitness() {
         fitness.ifPresent(LeaderFitness::trigger);
+        forgetRemovedRoutes();
+    }
+
+    /** An election lives as long as its service, and its past drains would keep the routes of a removed namespace in the heap. */
+    private void forgetRemovedRoutes() {
+        synchronized (machine) {
+            if (machine.keepsPastDrains()
+                    && !member.isLeaving()
+                    && member.routes().under(namespace()).isEmpty()) {
+                machine.forgetPastDrains();
+                fitness.ifPresent(LeaderFitness::forgetPastDrains);
+            }
+        }
     }
 
     /** Holds the machine's lock, because a command that was meant for a leader would call the drain of its move off. */
@@ -506,8 +519,8 @@ public final class NamespaceElection implements ElectionHandle {
         }
 
         @Override
-        public boolean isApplicationListenerBusy() {
-            return !listeners.ofApplication().allMatch(call -> call.hasEnded().getAsBoolean());
+        public List<String> busyListeners() {
+            return listeners.busyOfApplication();
         }
 
         @Override
@@ -525,6 +538,11 @@ public final class NamespaceElection implements ElectionHandle {
         @Override
         public void resign(Duration pause) {
             machine.resign(pause);
+        }
+
+        @Override
+        public void stopWaitingForWork() {
+            machine.stopWaitingForWork();
         }
 
         @Override

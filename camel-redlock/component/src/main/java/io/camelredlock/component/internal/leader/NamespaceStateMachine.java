@@ -146,7 +146,7 @@ final class NamespaceStateMachine {
         }
     }
 
-    /** Lets a running drain tell the listeners now, because the engine is about to close. */
+    /** Lets a running drain tell the listeners now, because the engine is about to close or the work hangs. */
     synchronized void stopWaitingForWork() {
         LeadershipDrain running = drain;
         if (running != null && state == ElectionState.DRAINING) {
@@ -161,6 +161,17 @@ final class NamespaceStateMachine {
             boolean quiet = running.isQuietNow();
             ifCurrent(running, () -> running.end(quiet));
         }
+    }
+
+    /** Whether no drain runs, and the inputs that earlier ones have closed wait for the next term. */
+    synchronized boolean keepsPastDrains() {
+        return drain == null && !closed.isEmpty();
+    }
+
+    /** Opens the inputs that earlier drains have closed, and lets go of their routes. */
+    synchronized void forgetPastDrains() {
+        closed.forEach(DrainableWork::openInput);
+        closed.clear();
     }
 
     /** Brings the state into line with the conditions. */
@@ -239,8 +250,7 @@ final class NamespaceStateMachine {
         }
         state = ElectionState.LEADING; // first, because the drain may be holding the listeners back
         drain = null;
-        closed.forEach(DrainableWork::openInput);
-        closed.clear();
+        forgetPastDrains();
     }
 
     /** Ends the term and begins its drain. If the drain of an earlier step-down still waits for work, that one goes on. */

@@ -154,6 +154,15 @@ public final class ViewListeners {
                         listener.delivery::thread));
     }
 
+    /** Names, for operators, the application's listeners that have not yet returned from the news of a loss. */
+    List<String> busyOfApplication() {
+        return all.stream()
+                .filter(added -> added.isOfApplication && !added.hasAnsweredLosses())
+                .map(added -> "a listener of the application ("
+                        + added.listener.getClass().getName() + ")")
+                .toList();
+    }
+
     /** Returns the ClusteredRoutePolicies that start or stop routes on their own threads. Camel's stop would miss a starting route. */
     Stream<CallAwaitedAtStop> busyPolicies() {
         return all.stream()
