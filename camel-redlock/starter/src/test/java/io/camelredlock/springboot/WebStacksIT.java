@@ -53,7 +53,7 @@ final class WebStacksIT {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "WebFlux on Netty, webmvc|jersey|tomcat, reactive, false",
-        "WebFlux on Tomcat beside the jar of MVC, jersey, reactive, true",
+        "WebFlux on Tomcat beside the jar of MVC, jersey|reactor-netty, reactive, true",
         "Jersey, webmvc|webflux, servlet, false",
         "Jersey on a management port, webmvc|webflux, servlet, true"
     })
