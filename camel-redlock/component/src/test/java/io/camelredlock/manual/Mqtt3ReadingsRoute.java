@@ -13,6 +13,7 @@ public class Mqtt3ReadingsRoute extends RouteBuilder {
         policy.setStopConsumerFirst(true);
 
         from("master:meters:paho:readings?brokerUrl={{broker}}&clientId=billing&cleanSession=false&qos=1")
+                .routeId("readings")
                 .routePolicy(policy)
                 .to("bean:check")
                 .to("bean:store");

@@ -145,6 +145,9 @@ final class RouteFindingsTest {
                 context, r -> r.from("master:n:timer:a").routeId("a").stop());
         context.start();
         assertThat(Findings.of(context)).containsExactly("a:unchecked");
+
+        context.addService(service);
+        assertThat(Findings.of(context)).isEmpty();
     }
 
     @Test
@@ -214,9 +217,10 @@ final class RouteFindingsTest {
     }
 
     @Test
-    void camelMainReadsTheProperty() {
+    void camelMainReadsThePropertyAndNeedsNoBroker() {
         Main main = new Main();
         main.addInitialProperty("camel.main.auto-startup", "false");
+        main.addInitialProperty("camel.main.endpoint-lazy-start-producer", "true");
         main.addInitialProperty("camel.main.jmx-enabled", "false");
         main.addInitialProperty(KEY + "auditNotes", "pre-move");
         main.bind("cluster", service);
@@ -224,6 +228,8 @@ final class RouteFindingsTest {
             @Override
             public void configure() {
                 risky(this, "auditNotes");
+                String broker = DeadNodes.dead(2);
+                from("kafka:in?brokers=" + broker).to("paho-mqtt5:out?brokerUrl=tcp://" + broker);
             }
         });
         main.start();

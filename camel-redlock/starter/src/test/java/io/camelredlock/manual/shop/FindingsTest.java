@@ -14,7 +14,12 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 @DirtiesContext
-@SpringBootTest(properties = {"camel.main.auto-startup=false", "camel.routecontroller.enabled=false"})
+@SpringBootTest(
+        properties = {
+            "camel.main.auto-startup=false",
+            "camel.main.endpoint-lazy-start-producer=true",
+            "camel.routecontroller.enabled=false"
+        })
 class FindingsTest {
 
     @DynamicPropertySource
