@@ -162,6 +162,18 @@ final class WaitMutants {
                     "if (size > 0) {",
                     "SingleAttemptTest#noTickIsLost(8, down, 0)"),
             new Mutation(
+                    "S-A6 a cancelled caller leaves the line at once",
+                    "AcquireLoop",
+                    "hasSeveralNodes && attempting",
+                    "attempts < 0",
+                    "CancelledAttemptTest#theNextInLineBeginsWhenTheCancelledAttemptHasEnded"),
+            new Mutation(
+                    "S-A6 the keys of a cancelled attempt turn the next caller away",
+                    "AcquireLoop",
+                    "metCancelled && memberId.equals(outcome.holder())",
+                    "attempts < 0",
+                    "CancelledAttemptTest#aSingleAttemptOutlastsACancelledOneThatWins"),
+            new Mutation(
                     "S-A9 a candidate that would have to wait wins the expired keys",
                     "RetryPlan",
                     "pause + delayAtExpiry.applyAsLong(free)",

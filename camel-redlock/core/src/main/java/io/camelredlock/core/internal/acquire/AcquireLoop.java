@@ -16,6 +16,7 @@ import io.camelredlock.core.internal.time.ResettableTimer;
 import io.camelredlock.core.internal.time.Timers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * attempt, so it misses no release, and a busy lock is idle only for the release and one attempt. It cannot know that the
  * subscription still works, so it polls until it hears from the nodes. While holds are short, a {@link Streak} sends that release and
  * that attempt together.
+ *
+ * <p>On several nodes, a cancelled waiter keeps its place until its attempt has ended. Its keys and those of the next in line could
+ * together pass for a holder, whose release other members would await in vain (S-A6). A later caller makes an attempt when its
+ * time is up, wherever it stands, and does not give up for the keys of the cancelled one.
  */
 public final class AcquireLoop implements ReleaseNotifications.Subscriber {
 
@@ -45,7 +50,11 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     private final AcquireContext caller;
     private final ResettableTimer retry;
     private final ResettableTimer timeout;
+    private final boolean hasSeveralNodes;
     private boolean attempting;
+    private boolean keepsPlace;
+    private BooleanSupplier isBehindCancelled = () -> false;
+    private boolean metCancelled;
     private boolean subscribed;
     private boolean askedForConfirmation;
     private int attempts;
@@ -61,6 +70,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
             Function<AcquireContext, CompletableFuture<AttemptResult>> attempt) {
         this.timers = nodes.timers();
         this.memberId = nodes.options().memberId();
+        this.hasSeveralNodes = nodes.size() > 1;
         this.notifications = notifications;
         this.plan = new RetryPlan(nodes, request.resources().get(0).space() == Resource.Space.LOCK, isCandidate);
         this.request = request;
@@ -110,6 +120,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
 
     /** Starts when the earlier waiters of this engine are done. A single attempt does not queue. */
     void startIn(LocalWaitQueue queue) {
+        isBehindCancelled = () -> queue.hasCancelled(request.resources());
         if (isSingle()) {
             start();
             return;
@@ -136,9 +147,18 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
 
     private void leaveLine() {
         Place left = place;
-        place = null;
-        if (left != null) {
+        if (left != null && !keepsPlace) {
+            place = null;
             left.queue().leave(request.resources(), left.turn(), this::streakForNext);
+        }
+    }
+
+    private void giveUpKeptPlace() {
+        if (keepsPlace && place != null) {
+            keepsPlace = false;
+            place.queue().countCancelled(request.resources(), -1);
+            last = null; // A lease that was given back begins no streak.
+            leaveLine();
         }
     }
 
@@ -181,7 +201,13 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
 
     /** Ends the attempts and leaves no key behind. */
     public void cancel() {
-        serial.run(() -> finish(null, new RedlockClosedException()));
+        serial.run(() -> {
+            if (hasSeveralNodes && attempting && place != null && !result.isDone()) {
+                keepsPlace = true;
+                place.queue().countCancelled(request.resources(), 1);
+            }
+            finish(null, new RedlockClosedException());
+        });
     }
 
     /** Cancels, and releases the lease if the loop has just won it. */
@@ -259,6 +285,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
             return;
         }
         attempting = true;
+        metCancelled = isBehindCancelled.getAsBoolean();
         attempts++;
         plan.attemptStarted();
         retry.cancel();
@@ -280,6 +307,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
         last = outcome;
         if (outcome.lease() != null || result.isDone()) {
             finish(outcome.lease(), null);
+            giveUpKeptPlace();
         } else if (outcome.pending() != null || isSingle() || isOutOfAttempts() || nanosLeft() <= 0) {
             giveUp(outcome);
         } else {
@@ -343,7 +371,8 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
     }
 
     private void giveUp(AttemptResult outcome) {
-        long pause = plan.afterLastAttempt(outcome);
+        boolean mayBeFree = metCancelled && memberId.equals(outcome.holder());
+        long pause = mayBeFree ? plan.afterLastAttemptAtFreeLock(outcome) : plan.afterLastAttempt(outcome);
         if (pause == RetryPlan.UNCHANGED) {
             finish(null, outcome.failure(request));
         } else {
@@ -353,6 +382,7 @@ public final class AcquireLoop implements ReleaseNotifications.Subscriber {
 
     private void fail(Throwable failure) {
         finish(null, failure);
+        giveUpKeptPlace();
     }
 
     private void finish(@Nullable HeldLease lease, @Nullable Throwable failure) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ final class LocalWaitQueue {
      */
     private final Map<Resource, Integer> wantedWithOthers = new HashMap<>();
 
+    /** How many cancelled waiters keep their place in each line, because their attempts still run. */
+    private final Map<List<Resource>, Integer> cancelled = new ConcurrentHashMap<>();
+
     /** Returns whether the waiter is the first. If not, {@code turn} runs when it has become the first. */
     boolean join(List<Resource> resources, Turn turn) {
         synchronized (lines) {
@@ -54,9 +58,20 @@ final class LocalWaitQueue {
 
     private void countLine(List<Resource> resources, int change) {
         if (resources.size() > 1) {
-            resources.forEach(resource ->
-                    wantedWithOthers.merge(resource, change, (old, added) -> old + added == 0 ? null : old + added));
+            resources.forEach(resource -> wantedWithOthers.merge(resource, change, LocalWaitQueue::sumUnlessZero));
         }
+    }
+
+    void countCancelled(List<Resource> resources, int change) {
+        cancelled.merge(resources, change, LocalWaitQueue::sumUnlessZero);
+    }
+
+    boolean hasCancelled(List<Resource> resources) {
+        return !cancelled.isEmpty() && cancelled.containsKey(resources);
+    }
+
+    private static @Nullable Integer sumUnlessZero(int old, int added) {
+        return old + added == 0 ? null : old + added;
     }
 
     boolean hasSeveralWaiters(List<Resource> resources) {
