@@ -102,6 +102,17 @@ final class SourceFindingsTest extends RoutesAtRest {
         assertThat(cureOf("policy")).containsSubsequence("by master:", "stopConsumerFirst");
     }
 
+    @Test
+    void aWebSocketClientNeedsAnotherCure() throws Exception {
+        findingsOf(r -> {
+            led(r, "socket", "vertx-websocket:" + DeadNodes.dead(2) + "/prices?consumeAsClient=true");
+            led(r, "broker", "paho:a");
+        });
+
+        assertThat(cureOf("socket")).contains("A WebSocket client stays connected");
+        assertThat(cureOf("broker")).doesNotContain("WebSocket");
+    }
+
     /** Its consumer is not named after it, as those of MongoDB are not. */
     private static final class Unknown extends DefaultEndpoint {
 

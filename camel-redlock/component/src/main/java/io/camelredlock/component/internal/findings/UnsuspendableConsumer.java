@@ -97,8 +97,14 @@ final class UnsuspendableConsumer {
         }
         return (RouteNamespaces.isMaster(route) ? "Give" : "Replace the ClusteredRoutePolicy by master:, and then give")
                 + " the route a RedlockLeadershipPolicy with stopConsumerFirst=true"
-                + (EndpointInspector.isOf(route.getEndpoint(), "debezium")
-                        ? ". Debezium also interrupts its step, so follow its row in the manual's table of sources"
-                        : "");
+                + caveatOf(route.getEndpoint());
+    }
+
+    private static String caveatOf(Endpoint from) {
+        String row = ", so follow its row in the manual's table of sources";
+        if (EndpointInspector.isOf(from, "vertx.websocket")) {
+            return ". A WebSocket client stays connected with that option" + row + " instead";
+        }
+        return EndpointInspector.isOf(from, "debezium") ? ". Debezium also interrupts its step" + row : "";
     }
 }
