@@ -9,7 +9,9 @@ import org.springframework.boot.actuate.endpoint.AbstractExposableEndpoint;
 import org.springframework.boot.actuate.endpoint.InvocationContext;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.AbstractDiscoveredOperation;
+import org.springframework.boot.actuate.endpoint.annotation.DiscoveredEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.DiscoveredOperationMethod;
+import org.springframework.boot.actuate.endpoint.annotation.EndpointDiscoverer;
 import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
 import org.springframework.boot.actuate.endpoint.web.WebOperation;
 import org.springframework.boot.actuate.endpoint.web.WebOperationRequestPredicate;
@@ -22,7 +24,8 @@ import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
  * <p>Each name gets both GET and POST, because Jersey would otherwise answer the wrong method with a bare 405. The variable path
  * stays, but only answers that the operation is unknown. It comes last, because the actuator's index links the last path of an id.
  */
-final class FixedPaths extends AbstractExposableEndpoint<WebOperation> implements ExposableWebEndpoint {
+final class FixedPaths extends AbstractExposableEndpoint<WebOperation>
+        implements ExposableWebEndpoint, DiscoveredEndpoint<WebOperation> {
 
     private static final String SELECTOR = "operation";
     private static final String VARIABLE = "{" + SELECTOR + "}";
@@ -45,6 +48,16 @@ final class FixedPaths extends AbstractExposableEndpoint<WebOperation> implement
     @Override
     public List<String> getAdditionalPaths(WebServerNamespace server) {
         return discovered.getAdditionalPaths(server);
+    }
+
+    @Override
+    public boolean wasDiscoveredBy(Class<? extends EndpointDiscoverer<?, ?>> discoverer) {
+        return ((DiscoveredEndpoint<?>) discovered).wasDiscoveredBy(discoverer);
+    }
+
+    @Override
+    public Object getEndpointBean() {
+        return ((DiscoveredEndpoint<?>) discovered).getEndpointBean();
     }
 
     private static Stream<WebOperation> perName(WebOperation target) {

@@ -20,6 +20,7 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.jmx.JmxEndpointAu
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.AbstractDiscoveredOperation;
+import org.springframework.boot.actuate.endpoint.annotation.DiscoveredEndpoint;
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
@@ -65,6 +66,16 @@ final class FixedPathsTest {
                     .containsAnyElementsOf(
                             spring.getBean(WebEndpointDiscoverer.class).getEndpoints());
         });
+    }
+
+    @Test
+    void toolsStillFindTheBeanOfTheEndpoint() {
+        application.run(
+                spring -> assertThat(spring.getBean(WebEndpointsSupplier.class).getEndpoints())
+                        .<DiscoveredEndpoint<?>>map(endpoint -> (DiscoveredEndpoint<?>) endpoint)
+                        .allMatch(endpoint -> endpoint.wasDiscoveredBy(WebEndpointDiscoverer.class))
+                        .map(DiscoveredEndpoint::getEndpointBean)
+                        .contains(spring.getBean(RedlockActuatorEndpoint.class)));
     }
 
     @Test
