@@ -14,11 +14,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.LifecycleStrategySupport;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,7 +43,29 @@ final class CostOfChecksTest {
         assertThat(ratio).isBetween(5.0, 15.0);
     }
 
+    /** Camel starts the routes of a running context one by one, and each of the called ones has every caller. */
+    @Test
+    void aRunningContextChecksTheCallersOfAHubNoMoreOftenThanAStart() throws Exception {
+        LambdaRouteBuilder hub = r -> {
+            RouteDefinition calls = r.from("direct:hub");
+            for (int i = 0; i < 20; i++) {
+                r.from("master:n:timer:" + i).to("seda:" + i).to("direct:hub");
+                calls.to("direct:called" + i);
+            }
+            for (int i = 0; i < 20; i++) {
+                r.from("direct:called" + i).to("redlock:" + i);
+            }
+        };
+        allocated(hub, 20, false); // loads the classes
+
+        assertThat(allocated(hub, 20, true)).isLessThan(3 * allocated(hub, 20, false));
+    }
+
     private static long allocated(int routes, boolean isRunning) throws Exception {
+        return allocated(r -> addRoutes(r, routes / 4), routes / 2, isRunning);
+    }
+
+    private static long allocated(LambdaRouteBuilder routes, int findings, boolean isRunning) throws Exception {
         try (CamelContext context = new DefaultCamelContext(false)) {
             context.disableJMX();
             context.setAutoStartup(false);
@@ -55,10 +80,10 @@ final class CostOfChecksTest {
             if (isRunning) {
                 context.start();
             }
-            RouteBuilder.addRoutes(context, r -> addRoutes(r, routes / 4));
+            RouteBuilder.addRoutes(context, routes);
             context.start();
             assertThat(Findings.of(context))
-                    .hasSizeGreaterThanOrEqualTo(routes / 2)
+                    .hasSizeGreaterThanOrEqualTo(findings)
                     .noneMatch(found -> found.endsWith("unchecked"));
             return bytes.get();
         }

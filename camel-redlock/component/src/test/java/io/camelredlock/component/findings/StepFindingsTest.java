@@ -50,6 +50,7 @@ final class StepFindingsTest extends RoutesAtRest {
                             .to("redlock:orders?lockName=order-${header.id}&timeout=2s")
                             .to("redlock:orders?lockName=RAW(${header.url.replace('?timeout=', '')})")
                             .to("redlock:pages?lockName=RAW(/page?id=${header.id})")
+                            .to("redlock:pages?lockName=RAW(https://partner/page?timeout=5)")
                             .to("redlock:order-{{id:7}}");
                 }))
                 .containsExactly(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.findings;
 
+import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
@@ -21,14 +22,23 @@ final class Checks {
     /** These see only routes that stop with a leadership, in a context that has a Redlock cluster service. */
     static final List<Check> OF_CLUSTERED_ROUTES = List.of(
             released("ClusteredRouteWarnings", UNCHECKED, ClusteredRouteWarnings::of),
-            released("ClusteredSubRouteWarning", UNCHECKED, ClusteredSubRouteWarning::of),
             Check.of(ClusteredSources.class, ClusteredSources::of),
-            Check.of(UnsuspendableConsumer.class, UnsuspendableConsumer::of),
+            Check.of(UnsuspendableConsumer.class, UnsuspendableConsumer::of));
+
+    /** These see the same routes, and judge them together with the routes that they send to. */
+    static final List<Check> OF_CLUSTERED_CALLERS = List.of(
+            released("ClusteredSubRouteWarning", UNCHECKED, ClusteredSubRouteWarning::of),
             Check.of(KameletsUnderPolicy.class, KameletsUnderPolicy::of),
             Check.of(WorkLeftBehind.class, WorkLeftBehind::of),
             Check.of(OpenGroups.class, OpenGroups::ofCalledRoutes));
 
     private Checks() {}
+
+    /** Whether {@link #OF_CLUSTERED_CALLERS} can find something about this route. */
+    static boolean concernsCallers(RouteOutline called) {
+        return RouteNamespaces.stopsByPolicy(called.route())
+                || called.root().nested().anyMatch(step -> step.is("aggregate"));
+    }
 
     /** These checks keep the loggers of their former folder, because applications have set the levels of those. */
     private static Check released(String logger, String failure, Function<RouteOutline, List<Risk>> risks) {

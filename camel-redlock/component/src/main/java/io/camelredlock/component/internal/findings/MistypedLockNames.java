@@ -67,9 +67,9 @@ final class MistypedLockNames {
                         "Write redlock:LABEL?lockName=" + name));
     }
 
-    /** Only our own options count, because a name may well be a URL with a query. */
+    /** Only our own options count, and none in a URL. The text omits the name, because a query may have a secret. */
     private static Stream<Risk> optionsIn(String name, @Nullable Component redlock, String cure) {
-        return OPTION.matcher(withoutExpressions(name))
+        return OPTION.matcher(name.contains("://") ? "" : withoutExpressions(name))
                 .results()
                 .map(found -> found.group(1))
                 .filter(option -> redlock != null
@@ -77,8 +77,7 @@ final class MistypedLockNames {
                         && options.getOptionType(option.replace("-", ""), true) != null)
                 .map(option -> new Risk(
                         FindingId.OPTION_IN_LOCK_NAME,
-                        "has the option " + option + " inside the lock's name '" + name
-                                + "'. The option has no effect, and"
+                        "has the option " + option + " inside the name of a lock. The option has no effect, and"
                                 + " the route does not exclude one that locks the name which you mean",
                         cure));
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * acknowledged it, and keeps the list. Thread-safe.
  *
  * <p>The routes of the start are checked once the context has started, whether they run or not. Earlier, a question would create
- * the Quartz scheduler too soon. A later route is checked when Camel adds it, and so are the routes that send to it. The first
+ * the Quartz scheduler too soon. A later route is checked when Camel adds it, and so are the clustered calls of it. The first
  * {@link #list} after an addition or a removal checks all routes again, because a finding may depend on any other route.
  * Checks run on the caller's thread and under no lock of ours. A route that could not be checked has the finding
  * {@code unchecked}, so an empty list always means that every check has passed.
@@ -130,6 +130,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
         outlines.onRoutesAdd(
                 routes.values().stream().map(checked -> checked.route).toList());
         forgetResults();
+        routes.values().forEach(CheckedRoute::markAdded);
         routes.values().forEach(checked -> checked.risks(this::check));
     }
 
@@ -137,13 +138,23 @@ public final class RouteFindings extends LifecycleStrategySupport {
     @Override
     public void onRoutesAdd(Collection<Route> added) {
         for (Route route : added) {
-            if (follow(route).markAdded() && canList()) {
+            CheckedRoute checked = follow(route);
+            if (checked.markAdded() && canList()) {
                 hasChanged.set(true);
-                List<Route> concerned = new ArrayList<>(List.of(route));
-                concerned.addAll(outlines.links().sendersTo(route));
-                known(concerned).forEach(CheckedRoute::forgetRisks);
-                known(concerned).forEach(checked -> checked.risks(this::check));
+                checked.forgetRisks();
+                checked.risks(this::check);
+                if (outlines.find(route).filter(Checks::concernsCallers).isPresent()) {
+                    known(outlines.links().sendersTo(route)).forEach(this::checkCalls);
+                }
             }
+        }
+    }
+
+    /** Only logs. To repeat all checks of all callers for each new route would hold up the start of the next one. */
+    private void checkCalls(CheckedRoute caller) {
+        if (RouteNamespaces.stopsWithLeadership(caller.route) && context.hasService(OurClusterService.class) != null) {
+            outlines.find(caller.route)
+                    .ifPresent(outline -> Checks.OF_CLUSTERED_CALLERS.forEach(check -> run(check, outline, caller)));
         }
     }
 
@@ -191,6 +202,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
                 risks.add(NO_SERVICE); // not logged, because the application may well use another cluster service
             } else {
                 Checks.OF_CLUSTERED_ROUTES.forEach(check -> risks.addAll(run(check, outline, checked)));
+                Checks.OF_CLUSTERED_CALLERS.forEach(check -> risks.addAll(run(check, outline, checked)));
             }
         }
         return List.copyOf(risks);
