@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
+import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.RouteFinding;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
+import io.camelredlock.testkit.FreePorts;
 import io.camelredlock.testkit.LeaderChangeDrill;
 import java.time.Duration;
 import java.util.Collection;
@@ -63,7 +66,22 @@ final class Application {
         source.send(item);
     }
 
+    /** Asks a member that starts no route, as the manual's test does. */
+    List<RouteFinding> findings() throws Exception {
+        try (CamelContext camel = newMember("localhost:" + FreePorts.next())) {
+            camel.setAutoStartup(false);
+            camel.start();
+            return new RedlockAdmin(camel, null, "a test").findings();
+        }
+    }
+
     private LeaderChangeDrill.Member startMember(String nodes) throws Exception {
+        CamelContext camel = newMember(nodes);
+        camel.start();
+        return new LeaderChangeDrill.Member(camel);
+    }
+
+    private CamelContext newMember(String nodes) throws Exception {
         CamelContext camel = new DefaultCamelContext();
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes);
@@ -75,8 +93,7 @@ final class Application {
                     row.scheme(), row.scheme().equals("paho") ? new Mqtt3Subscriber() : new Mqtt5Subscriber());
         }
         RouteBuilder.addRoutes(camel, routes -> addRoute(camel, routes));
-        camel.start();
-        return new LeaderChangeDrill.Member(camel);
+        return camel;
     }
 
     private void addRoute(CamelContext camel, RouteBuilder routes) {

@@ -61,6 +61,15 @@ record Row(String source, String copy, String admits, String tested) {
         return copy.contains(", the single step `to(\"direct:work\")`");
     }
 
+    /** Returns the ids of the findings that the text below the table names for this source. */
+    List<String> acknowledged() throws IOException {
+        return Pattern.compile("`([\\w-]+)` for (?:the )?" + Pattern.quote(source))
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(named -> named.group(1))
+                .toList();
+    }
+
     boolean admitsLoss() {
         return admits.contains("**loses**");
     }

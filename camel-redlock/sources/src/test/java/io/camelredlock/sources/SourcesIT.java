@@ -3,6 +3,7 @@ package io.camelredlock.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.RouteFinding;
 import io.camelredlock.component.fixture.Mosquitto;
 import io.camelredlock.testkit.LeaderChangeDrill.Event;
 import io.camelredlock.testkit.LeaderChangeDrill.Fault;
@@ -78,6 +79,7 @@ final class SourcesIT {
         try (Source source = SERVERS.get(row.source()).start(folder)) {
             assertThat(row.tested()).startsWith(releaseOf(row.scheme())).endsWith(source.server());
             Application application = new Application(row, source);
+            assertThat(application.findings()).map(RouteFinding::id).isEqualTo(row.acknowledged());
 
             Report report = application.drill().run();
 
@@ -85,6 +87,18 @@ final class SourcesIT {
             // A row that admits a loss between two leaders admits none of running work.
             assertThat(application.cutOff()).as("items that were cut off").isEmpty();
             assertThat(report.count(Fault.MISSING, Event.NO_LEADER) > 0).isEqualTo(row.admitsLoss());
+        }
+    }
+
+    @Test
+    void aPlainDebeziumRouteIsSentToItsRow(@TempDir Path folder) throws Exception {
+        Row advised = Row.all().stream().filter(Row::hasOneStep).findAny().orElseThrow();
+        Row plain = new Row(advised.source(), "`" + advised.uri() + "`", "", "");
+
+        try (Source source = SERVERS.get(plain.source()).start(folder)) {
+            assertThat(new Application(plain, source).findings())
+                    .singleElement()
+                    .satisfies(found -> assertThat(found.cure()).contains("Debezium", "its row"));
         }
     }
 
