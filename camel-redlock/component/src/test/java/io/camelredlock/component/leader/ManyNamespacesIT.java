@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What namespaces cost a member: a thousand that it leads, and those whose routes were removed. */
+/** Tests the cost of a thousand led namespaces, and of those whose routes were removed. */
 @Isolated("counts the threads and the heap of the JVM")
 @Tag("slow")
 final class ManyNamespacesIT {

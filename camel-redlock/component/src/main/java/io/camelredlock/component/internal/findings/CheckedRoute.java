@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.apache.camel.Route;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one route: its risks, and which of them are acknowledged or have been logged. Thread-safe. */
+/** Keeps the risks of one route, and notes which are acknowledged or have been logged. Thread-safe. */
 final class CheckedRoute {
 
     final Route route;

@@ -145,7 +145,7 @@ record RouteOutageRisks(
                     FindingId.WAIT_IN_TRANSACTION,
                     "waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"
                             + " its database connection, so the pool can run empty",
-                    "Lock first, and then call a direct: route" + " that begins the transaction with transacted()"));
+                    "Lock first, and then call a direct: route that begins the transaction with transacted()"));
         }
         long wait = takeoverWait.toMillis();
         if (limit().time().toMillis() < wait) {

@@ -10,7 +10,7 @@ import java.util.Locale;
 public enum FindingId {
     UNCHECKED,
 
-    // What a consumer or a handler does with a good item whose exchange fails
+    // Consumers and handlers that lose a good item whose exchange fails
     QUEUE_IN_MEMORY,
     DEAD_LETTER_TAKES_ITEM,
     ON_EXCEPTION_TAKES_ITEM,

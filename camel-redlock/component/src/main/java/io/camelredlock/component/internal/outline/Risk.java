@@ -5,7 +5,7 @@ import org.apache.camel.Route;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a check has found in a route. Neither text ends with a full stop.
+ * A harm that a check has found in a route, with its cure. Neither text ends with a full stop.
  *
  * @param harm continues a sentence whose subject is the route
  * @param other the route that is at risk, unless that is the checked one
