@@ -64,7 +64,7 @@ final class ItemLeavingQueueIT extends LeavingLeader {
                     .to(target);
             r.from(source).routeId("queue").process(journal.step("saves"));
         });
-        // See src-docs/reference/known-issues.md#a-queue-is-missing-between-terms.
+        // See src-docs/reference/versions.md#differences-between-camel-releases.
         await("the queue").atMost(PATIENCE).until(() -> source.equals(QUEUE) || a.consumes("queue"));
         hasItem.set(true);
         return taken.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);

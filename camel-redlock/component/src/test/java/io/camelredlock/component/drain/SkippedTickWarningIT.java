@@ -42,7 +42,7 @@ final class SkippedTickWarningIT extends LeavingLeader {
 
     /**
      * The last three routes are controls: their ticks are not due, or follow no calendar. {@code cron:} is missing because of
-     * the known issue "A Quartz schedule never fires".
+     * a fault of Camel 4.18.0; see src-docs/reference/versions.md#differences-between-camel-releases.
      */
     private static final Map<String, String> SOURCES = Map.of(
             "quartz",

@@ -133,7 +133,7 @@ final class TurnsIT extends OneLockContext {
                     .parallelProcessing()
                     .shareUnitOfWork();
             // The parallel parts split in their own route, to avoid
-            // src-docs/reference/known-issues.md#parallel-parts-fail-in-a-called-split.
+            // src-docs/internals/shapes.md#parallel-parts-fail-in-a-called-split.
             for (ProcessorDefinition<?> parent : List.of(r.from("direct:parts"), parallel, parallel)) {
                 parent.split(r.constant("a,b"), ",").shareUnitOfWork().to(step).process(bean);
             }

@@ -49,7 +49,7 @@ enum AcceptedException {
             // HandOverCase avoids the moment of src-docs/reference/known-issues.md#a-queued-item-is-overlooked.
             case ITEM_LEAVES_QUEUE -> false;
             case QUEUE_UNDER_POLICY -> !cell.isMaster() && outlivesLease;
-            // HandOverCase leaves these cases out: src-docs/reference/known-issues.md#a-queue-stops-before-its-sender
+            // HandOverCase leaves these cases out: src-docs/reference/findings.md#clustered-routes
             // and src-docs/reference/known-issues.md#a-poller-acknowledges-too-late.
             case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE -> false;
             case PARALLEL_ON_COMPLETION ->

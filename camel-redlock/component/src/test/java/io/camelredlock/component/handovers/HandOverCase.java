@@ -40,7 +40,7 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event, boole
         if (!isMaster && flow == Flow.SEDA_IN_NAMESPACE) {
             // At the other events Camel's policy stops its routes in any order, and may wait for its time-out.
             // Before a move, that is harmless only if the sender has been suspended.
-            // See src-docs/reference/known-issues.md#a-queue-stops-before-its-sender.
+            // See src-docs/reference/findings.md#clustered-routes.
             boolean isFedDuringMove = event == Event.BALANCE && !input.isSuspendable();
             return !input.isReal()
                     && event != Event.STOP_VIEW

@@ -105,7 +105,7 @@ class KafkaBatchesIT {
     }
 
     @Test
-    @Tag("after-camel-4.14") // src-docs/reference/known-issues.md#a-kafka-batch-is-skipped
+    @Tag("after-camel-4.14") // src-docs/reference/versions.md#differences-between-camel-releases
     void theAdviceReturnsABatchThatLosesItsLock() throws Exception {
         String uri = topic("locked") + "&" + KafkaBroker.COMMITS_ITSELF;
         member.addService()

@@ -86,7 +86,7 @@ final class Sources implements AutoCloseable {
     }
 
     static void enqueue(CamelContext member, String queue, int item) {
-        // This creates the queue. See src-docs/reference/known-issues.md#a-queue-is-missing-between-terms.
+        // This creates the queue. See src-docs/reference/versions.md#differences-between-camel-releases.
         member.getEndpoint("seda:" + queue, SedaEndpoint.class).getQueue();
         member.getRegistry().findSingleByType(ProducerTemplate.class).sendBody("seda:" + queue, item);
     }

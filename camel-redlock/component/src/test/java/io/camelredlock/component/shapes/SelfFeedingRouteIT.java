@@ -95,7 +95,7 @@ final class SelfFeedingRouteIT extends OneLockContext {
     void withAFeatureInEachRound(Guard guard, Feed feed, RedisNodes nodes) throws Exception {
         boolean pilesUp = feed == Feed.QUEUE && MOVING.contains(guard);
         if (pilesUp) {
-            // See src-docs/reference/known-issues.md#a-route-that-feeds-itself-slows-down.
+            // See src-docs/internals/shapes.md#a-route-that-feeds-itself.
             rounds = 150;
         }
         assertThatPagesAreCollected(guard, feed, "direct:guarded", nodes);

@@ -138,7 +138,7 @@ class ErrorInStepIT extends OneLockContext {
         locks.awaitFree("a");
     }
 
-    /** See src-docs/reference/known-issues.md#a-recipients-failure-is-hidden. */
+    /** See src-docs/internals/shapes.md#a-recipients-failure-is-hidden. */
     @Test
     @Tag("after-camel-4.14")
     void useOriginalStillKeepsTheMessageOfARecipientList() throws Exception {
