@@ -5,4 +5,6 @@
   <suppress checks="ParameterNumber" files="(Options|Evidence)\.java$"/>
   <!-- Spring Boot passes each field of a request as a parameter. -->
   <suppress checks="ParameterNumber" files="RedlockActuatorEndpoint\.java$"/>
+  <!-- The constructor of Spring Boot's discoverer has eight. -->
+  <suppress checks="ParameterNumber" files="FixedPaths\.java$"/>
 </suppressions>

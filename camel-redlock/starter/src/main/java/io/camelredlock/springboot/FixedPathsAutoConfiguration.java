@@ -2,14 +2,17 @@
 package io.camelredlock.springboot;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
-import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
@@ -17,18 +20,16 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.Ordered;
-import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * Gives the actuator endpoint {@link FixedPaths} on WebFlux and Jersey, or says that it cannot. Spring Boot serves its endpoints
  * through Spring MVC whenever it has a dispatcher, also beside Jersey, and there {@link MvcRequest} checks the path.
  *
- * <p>It comes last, so that it sees the suppliers of other libraries: two primary ones would stop the application.
+ * <p>It comes last, so that it sees the suppliers of other libraries.
  */
 @AutoConfiguration(after = RedlockEndpointAutoConfiguration.class, afterName = FixedPathsAutoConfiguration.ACTUATOR)
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
@@ -42,50 +43,54 @@ final class FixedPathsAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(FixedPathsAutoConfiguration.class);
 
-    /** Each web stack asks the primary supplier for its paths. Spring Boot's own stays, for those who inject it by its class. */
-    @Bean
-    @Primary
-    @Conditional(OnlySpringBootSupplies.class)
-    @ConditionalOnAvailableEndpoint(endpoint = RedlockActuatorEndpoint.class, exposure = EndpointExposure.WEB)
-    WebEndpointsSupplier redlockFixedPaths(WebEndpointsSupplier discoverer) {
-        return () -> discoverer.getEndpoints().stream()
-                .map(endpoint -> isOurs(endpoint) ? new FixedPaths(endpoint) : endpoint)
-                .toList();
-    }
-
     @Bean
     SmartInitializingSingleton redlockUncheckedPathAdvice(ObjectProvider<WebEndpointsSupplier> suppliers) {
         return () -> {
-            List<ExposableWebEndpoint> exposed = suppliers.stream()
-                    .flatMap(supplier -> supplier.getEndpoints().stream())
-                    .filter(FixedPathsAutoConfiguration::isOurs)
+            List<WebEndpointsSupplier> exposing = suppliers.stream()
+                    .filter(supplier -> supplier.getEndpoints().stream()
+                            .anyMatch(endpoint -> FixedPaths.isOurs(endpoint.getEndpointId())))
                     .toList();
-            if (!exposed.isEmpty() && exposed.stream().noneMatch(FixedPaths.class::isInstance)) {
+            if (!exposing.isEmpty() && exposing.stream().noneMatch(FixedPaths.class::isInstance)) {
                 // No warning, because the application may well have that rule.
-                LOG.info("The actuator endpoint redlock cannot check its paths, because this application supplies its"
-                        + " endpoints itself and lacks Spring MVC. So whoever may use one path can use all."
-                        + " Protect the whole endpoint with one rule.");
+                LOG.info(
+                        "The actuator endpoint redlock cannot check its paths, because this application lacks Spring MVC,"
+                                + " and supplies its endpoints itself or with a Spring Boot that the starter does not know."
+                                + " So whoever may use one path can use all. Protect the whole endpoint with one rule.");
             }
         };
     }
 
-    private static boolean isOurs(ExposableWebEndpoint endpoint) {
-        return endpoint.getEndpointId().toString().equals("redlock");
-    }
+    @Import(Replacement.class)
+    @ConditionalOnAvailableEndpoint(endpoint = RedlockActuatorEndpoint.class, exposure = EndpointExposure.WEB)
+    static final class WhereExposed {}
 
-    /** Asks who has declared the supplier, because an application's own may have the name and the class of Spring Boot's. */
-    static final class OnlySpringBootSupplies implements Condition {
+    /** Gives our discoverer the place of Spring Boot's. With both, whoever asks all suppliers would find each endpoint twice. */
+    static final class Replacement implements ImportBeanDefinitionRegistrar {
+
+        private static final String NAME = "webEndpointDiscoverer";
+        private static final int KNOWN_PARAMETERS = 7;
 
         @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
-            ConfigurableListableBeanFactory beans = context.getBeanFactory();
-            if (beans == null) {
-                return false;
+        public void registerBeanDefinitions(AnnotationMetadata importer, BeanDefinitionRegistry beans) {
+            if (onlySpringBootSupplies(beans) && takesKnownBeans()) {
+                beans.removeBeanDefinition(NAME);
+                beans.registerBeanDefinition(NAME, new RootBeanDefinition(FixedPaths.class));
             }
-            String[] names = beans.getBeanNamesForType(WebEndpointsSupplier.class, true, false);
-            return names.length == 1
-                    && beans.containsBeanDefinition(names[0])
-                    && ACTUATOR.equals(beans.getBeanDefinition(names[0]).getFactoryBeanName());
+        }
+
+        /** Asks who has declared the supplier, because an application's own may have the name and the class of Spring Boot's. */
+        private static boolean onlySpringBootSupplies(BeanDefinitionRegistry beans) {
+            return beans instanceof ListableBeanFactory all
+                    && all.getBeanNamesForType(WebEndpointsSupplier.class, true, false).length == 1
+                    && beans.containsBeanDefinition(NAME)
+                    && ACTUATOR.equals(beans.getBeanDefinition(NAME).getFactoryBeanName());
+        }
+
+        /** Another Spring Boot may pass on a further kind of filter, and ours would then expose what that one hides. */
+        private static boolean takesKnownBeans() {
+            return Stream.of(WebEndpointAutoConfiguration.class.getDeclaredMethods())
+                    .anyMatch(
+                            method -> method.getName().equals(NAME) && method.getParameterCount() == KNOWN_PARAMETERS);
         }
     }
 }

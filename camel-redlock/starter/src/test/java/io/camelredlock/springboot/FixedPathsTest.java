@@ -60,12 +60,25 @@ final class FixedPathsTest {
             assertThat(operations(spring))
                     .allMatch(AbstractDiscoveredOperation.class::isInstance)
                     .extracting(operation -> operation.getRequestPredicate().getPath())
-                    .contains("beans", "redlock", "redlock/pauseStatus", "redlock/relay");
+                    .contains("beans", "redlock", "redlock/{operation:pauseStatus}", "redlock/{operation:relay}");
             assertThat(spring.getBean(WebEndpointsSupplier.class).getEndpoints())
-                    .hasSize(2)
-                    .containsAnyElementsOf(
-                            spring.getBean(WebEndpointDiscoverer.class).getEndpoints());
+                    .hasSize(2);
         });
+    }
+
+    @Test
+    void theOnlySupplierKeepsItsNameAndItsType() {
+        application.run(spring -> assertThat(spring.getBeanProvider(WebEndpointsSupplier.class))
+                .containsExactly(spring.getBean("webEndpointDiscoverer", WebEndpointDiscoverer.class)));
+    }
+
+    @Test
+    void springMvcOnAManagementPortGetsPlainPathsBesideJersey() {
+        application
+                .withPropertyValues("management.server.port=0")
+                .run(spring -> assertThat(operations(spring))
+                        .extracting(operation -> operation.getRequestPredicate().getPath())
+                        .contains("redlock/pauseStatus"));
     }
 
     @Test
@@ -161,7 +174,7 @@ final class FixedPathsTest {
     }
 
     private static void assertUnchanged(ApplicationContext spring) {
-        assertThat(spring.getBeanNamesForType(WebEndpointsSupplier.class)).containsExactly("webEndpointDiscoverer");
+        assertThat(spring.getBean(WebEndpointsSupplier.class)).isExactlyInstanceOf(WebEndpointDiscoverer.class);
     }
 
     private static List<WebOperation> operations(ApplicationContext spring) {

@@ -11,7 +11,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
-/** An application's own supplier of endpoints. It has the name and the type of Spring Boot's, and is primary as ours is. */
+/** An application's own supplier of endpoints. It has the name and the type of Spring Boot's. */
 final class OwnSupplier {
 
     @Bean

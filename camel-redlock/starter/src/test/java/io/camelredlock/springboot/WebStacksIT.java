@@ -61,6 +61,7 @@ final class WebStacksIT {
             throws Exception {
         try (WebMember member = start(absent, hasManagementPort, "spring.main.web-application-type=" + type)) {
             assertThePathAloneChooses(member.endpoint());
+            assertRefusesWhatWouldReplaceThePath(member.endpoint(), stack.startsWith("Jersey"));
             assertServesEveryOperation(member.endpoint());
             assertLinks(member.endpoint(), "/actuator");
 
@@ -110,22 +111,27 @@ final class WebStacksIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"webmvc|jersey|tomcat", "webmvc|webflux"})
-    void theActuatorsSettingsStillApply(String absent) throws Exception {
+    @ValueSource(booleans = {false, true})
+    void theActuatorsSettingsAndOwnResourcesStillApply(boolean isJersey) throws Exception {
         try (WebMember member = start(
-                absent,
+                isJersey ? "webmvc|webflux" : "webmvc|jersey|tomcat",
                 false,
+                "spring.main.sources=" + (isJersey ? OwnResources.class.getName() : ""),
                 "management.endpoints.web.base-path=/manage",
                 "management.endpoints.web.path-mapping.redlock=cluster/locks",
                 "management.endpoint.redlock.access=read-only")) {
-            ActuatorClient operator = member.endpoint().at("/manage/cluster/locks");
+            ActuatorClient operator = member.endpoint().at(OwnResources.ROOT);
             awaitActive(operator);
 
-            assertRefused(operator.get("/pauseStatus?operation=locks"));
+            assertThat(operator.get("/pauseStatus?operation=locks").status()).isEqualTo(400);
             assertThat(operator.post("/disable", ORDERS).status()).isEqualTo(405);
             assertThat(member.endpoint().get("/locks").status()).isEqualTo(404);
             assertThat(operator.at("/manage").get("/health").json()).containsKey("status");
             assertLinks(operator, "/manage");
+            if (isJersey) {
+                assertThat(operator.get("/locks").body()).contains("own lock");
+                assertThat(operator.post("/pause", ORDERS).body()).isEqualTo("own pause");
+            }
         }
     }
 
@@ -144,13 +150,11 @@ final class WebStacksIT {
         Map<String, String> pause = Map.of("name", "orders", "reason", "why");
         Map<String, String> namedPause = Map.of("operation", "pause", "name", "orders", "reason", "why");
 
-        assertRefused(operator.get("/pauseStatus?operation=locks"));
-        assertRefused(operator.post("/pauseStatus", namedPause));
-        assertRefused(operator.post("/enable", namedPause));
         // The status of these depends on the stack, and Spring Boot 4.1 drops the query of a POST.
         for (String path : List.of("/pauseStatus", "/other", "/%7Boperation%7D")) {
             assertThat(List.of(
                             operator.get(path + "?operation=locks"),
+                            operator.post(path, namedPause),
                             operator.post(path + "?operation=pause", pause),
                             operator.post(path + "?operation=pause", namedPause)))
                     .extracting(Reply::status)
@@ -163,6 +167,20 @@ final class WebStacksIT {
         assertThat(operator.post("/enable", Map.of("operation", "enable", "name", "orders"))
                         .status())
                 .isEqualTo(200);
+    }
+
+    /** On Jersey, Spring Boot 3.5 ignores the field and 4.1 the query, so only the other one needs a refusal. */
+    private static void assertRefusesWhatWouldReplaceThePath(ActuatorClient operator, boolean isJersey)
+            throws Exception {
+        List<Reply> replies = List.of(
+                operator.get("/pauseStatus?name=orders&operation=locks"),
+                operator.post("/enable", Map.of("operation", "pause", "name", "orders", "reason", "why")));
+
+        assertThat(replies)
+                .filteredOn(reply -> !reply.body().matches(".*(\"state\":\"active\"|This member competes).*"))
+                .hasSize(isJersey ? 1 : 2)
+                .allSatisfy(WebStacksIT::assertRefused);
+        assertThat(operator.get("/pauseStatus?name=orders&operation=").json()).containsEntry("state", "active");
     }
 
     /** Takes the names from the endpoint's own help, so that an operation without a fixed path fails here. */
