@@ -20,6 +20,8 @@ import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.impl.engine.PooledExchangeFactory;
 import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
 import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.spi.PropertiesSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -138,6 +140,48 @@ final class FindingsLogTest extends WithoutRedis {
                 .contains("WARN")
                 .endsWith(
                         "camel.redlock.acknowledged.right names 'open-group', which is not the id of a finding. The nearest id is open-groups");
+    }
+
+    @Test
+    void anUnreadablePropertyHasALineAndAcknowledgesNothing() throws Exception {
+        context.getPropertiesComponent().addPropertiesSource(new PropertiesSource() {
+            @Override
+            public String getName() {
+                return "vault";
+            }
+
+            @Override
+            public @Nullable String getProperty(String key) {
+                if (key.endsWith(".broken")) {
+                    throw new IllegalStateException("The vault is sealed.");
+                }
+                return null;
+            }
+        });
+        context.getPropertiesComponent().addInitialProperty("camel.redlock.acknowledged.known", "queue-in-memory");
+
+        startStandingStill(r -> {
+            r.from("master:n:seda:a").routeId("broken").stop();
+            r.from("master:n:seda:b").routeId("known").stop();
+        });
+
+        assertThat(linesWith("could not be read"))
+                .singleElement()
+                .asString()
+                .contains("WARN", "camel.redlock.acknowledged.broken");
+        assertThat(Findings.of(context)).containsExactly("broken:queue-in-memory");
+    }
+
+    @Test
+    void aCheckThatThrowsHasOneLine() throws Exception {
+        RouteFindings.of(context).add(Check.of(FindingsLogTest.class, outline -> {
+            throw new NoClassDefFoundError("a class of another release");
+        }));
+
+        outlineOf(r -> r.from("direct:a").routeId("a").stop());
+
+        assertThat(Findings.of(context)).containsExactly("a:unchecked");
+        assertThat(linesWith("[unchecked]")).singleElement().asString().contains("WARN", "Route 'a'");
     }
 
     /** Camel then answers every key with its placeholder. */
