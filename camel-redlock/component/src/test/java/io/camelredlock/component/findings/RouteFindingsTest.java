@@ -240,6 +240,19 @@ final class RouteFindingsTest {
         }
     }
 
+    @Test
+    void aCureThatAdvisesAHandlerWarnsOfASplitWithStopOnException() throws Exception {
+        start(r -> {
+            risky(r, "inbox");
+            r.from("seda:orders").to("redlock:orders").log("locked");
+        });
+
+        assertThat(new RedlockAdmin(context, null, "a test").findings())
+                .filteredOn(found -> found.id().matches("move-failed|queue-in-memory"))
+                .hasSize(2)
+                .allSatisfy(found -> assertThat(found.cure()).contains("stopOnException", "drops the remaining parts"));
+    }
+
     /** The controller ignores the context's autoStartup, which is why the manual's test switches it off. */
     @Test
     void aSupervisingControllerHidesNoFinding() throws Exception {

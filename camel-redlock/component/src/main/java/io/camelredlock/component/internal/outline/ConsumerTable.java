@@ -79,7 +79,8 @@ public final class ConsumerTable {
 
     private static final Pattern NO_QUEUE = Pattern.compile("[^:]+:(//)?(topic|temp[\\w-]*):.*");
     private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,14}");
-    private static final String BAD_INPUT = ", and handle bad input with an onException for its own exception";
+    private static final String BAD_INPUT = ", and handle bad input with an onException for its own exception."
+            + " In a split with stopOnException, give it continued(true), because handled(true) drops the remaining parts";
 
     /** With these options, Camel commits only the Kafka records that have succeeded. */
     public static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
