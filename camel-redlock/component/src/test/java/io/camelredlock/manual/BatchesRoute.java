@@ -9,6 +9,11 @@ public class BatchesRoute extends RouteBuilder {
 
     @Override
     public void configure() {
+        onException(NumberFormatException.class)
+                .continued(true)
+                .to("file:{{inbox}}/rejected"
+                        + "?fileName=${file:name}-${file:modified}-${exchangeProperty.CamelSplitIndex}");
+
         from("master:inbox:file:{{inbox}}?move=done")
                 .routePolicy(new RedlockLeadershipPolicy())
                 .split(body().tokenize("\n", 100, false))

@@ -12,6 +12,8 @@ public class Mqtt3ReadingsRoute extends RouteBuilder {
         RedlockLeadershipPolicy policy = new RedlockLeadershipPolicy();
         policy.setStopConsumerFirst(true);
 
+        onException(Exception.class).useOriginalMessage().to("file:{{rejected}}");
+
         from("master:meters:paho:readings?brokerUrl={{broker}}&clientId=billing&cleanSession=false&qos=1")
                 .routeId("readings")
                 .routePolicy(policy)

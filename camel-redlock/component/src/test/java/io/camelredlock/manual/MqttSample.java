@@ -17,6 +17,9 @@ public enum MqttSample {
             context.getRegistry().bind("paho-mqtt5", new Mqtt5Subscriber());
             return member.route(new ReadingsRoute());
         }
+        context.getPropertiesComponent()
+                .addInitialProperty(
+                        "rejected", broker.folder().resolve("rejected").toString());
         context.getRegistry().bind("paho", new Mqtt3Subscriber());
         return member.route(new Mqtt3ReadingsRoute());
     }

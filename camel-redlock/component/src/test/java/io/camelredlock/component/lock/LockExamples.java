@@ -76,7 +76,11 @@ enum LockExamples {
                     .to("redlock:orders?lockName=order-${header.orderId}")
                     .to("seda:ship?waitForTaskToComplete=Never");
 
-            from("seda:ship").to("bean:work");
+            from("seda:ship")
+                    .onException(Exception.class)
+                    .to("file:{{rejected}}")
+                    .end()
+                    .to("bean:work");
         }
     }),
     handover(new RouteBuilder() {

@@ -13,6 +13,7 @@ import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.core.Lease;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,8 +82,9 @@ final class LockExamplesIT {
     }
 
     @BeforeEach
-    void configure(RedisNodes nodes) {
-        main.setInitialProperties(Map.of("camel.component.redlock.nodes", nodes.addresses()));
+    void configure(RedisNodes nodes, @TempDir Path rejected) {
+        main.setInitialProperties(
+                Map.of("camel.component.redlock.nodes", nodes.addresses(), "rejected", rejected.toString()));
         main.bind("parcels", new Parcels(journal));
     }
 

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.manual;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.tools.ToolProvider;
+import org.apache.camel.CamelContext;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.file.cluster.FileLockClusterService;
+import org.apache.camel.component.master.MasterComponent;
+import org.apache.camel.support.PluginHelper;
+import org.apache.camel.support.ResourceHelper;
+
+/** A block of the manual that has routes, which a test can load as the page prints them. */
+record PrintedRoute(ManualPage page, Snippet snippet) {
+
+    private static final Pattern ROUTE = Pattern.compile("(?m)^ *(from\\(|(- )?from:|<from )");
+    private static final Pattern CONFIGURE =
+            Pattern.compile("(?ms)^( *)public void configure\\(\\)[^\\n]*\\n(.*?)^\\1}");
+    private static final Pattern IMPORT =
+            Pattern.compile("import (java|org\\.apache\\.camel|io\\.camelredlock\\.(core|component)(?=\\.[A-Z])).*");
+
+    static final List<PrintedRoute> ALL = ManualPage.all()
+            .flatMap(page -> page.snippets()
+                    .filter(snippet -> ROUTE.matcher(snippet.code()).find())
+                    .map(snippet -> new PrintedRoute(page, snippet)))
+            .toList();
+
+    /** Compiles all blocks in Java, and returns the loader of their classes. */
+    static URLClassLoader compileInto(Path folder) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
+        for (PrintedRoute sample : ALL.stream().filter(PrintedRoute::isJava).toList()) {
+            arguments.add(Files.writeString(folder.resolve(sample.className() + ".java"), sample.asClass())
+                    .toString());
+        }
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+        int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
+
+        assertThat(status).as(errors.toString(UTF_8)).isZero();
+        assertThat(ALL).hasSizeGreaterThan(40);
+        return new URLClassLoader(new URL[] {folder.toUri().toURL()}, PrintedRoute.class.getClassLoader());
+    }
+
+    /** The guide on switching has the former cluster service beside ours. */
+    static FileLockClusterService addOldService(CamelContext camel, Path locks) {
+        FileLockClusterService old = new FileLockClusterService();
+        old.setCamelContext(camel);
+        old.setRoot(locks.toString());
+        MasterComponent master = new MasterComponent();
+        master.setService(old);
+        camel.addComponent("old-master", master);
+        return old;
+    }
+
+    void addTo(CamelContext camel, ClassLoader compiled) throws Exception {
+        if (isJava()) {
+            camel.addRoutes(compiled.loadClass(className())
+                    .asSubclass(RouteBuilder.class)
+                    .getConstructor()
+                    .newInstance());
+        } else {
+            PluginHelper.getRoutesLoader(camel)
+                    .loadRoutes(ResourceHelper.fromString("sample." + snippet.language(), snippet.code()));
+        }
+    }
+
+    private boolean isJava() {
+        return snippet.language().equals("java");
+    }
+
+    private String className() {
+        return "Sample" + ALL.indexOf(this);
+    }
+
+    /** Puts the statements into a class that has the variables which the pages leave to the reader. */
+    private String asClass() {
+        boolean isBeginning = !snippet.code().strip().matches("(?s).*[;}]");
+        Matcher whole = CONFIGURE.matcher(isBeginning ? String.join("\n", snippet.source()) : snippet.code());
+        return """
+                %s
+                public class %s extends org.apache.camel.builder.RouteBuilder {
+                    org.apache.camel.Processor work = exchange -> {};
+                    public void configure() throws Exception {
+                        var oldService = getContext()
+                                .getComponent("old-master", org.apache.camel.component.master.MasterComponent.class)
+                                .getService();
+                        %s
+                    }
+                }
+                """.formatted(
+                snippet.source().stream().filter(IMPORT.asMatchPredicate()).collect(Collectors.joining("\n")),
+                className(),
+                whole.find() ? whole.group(2) : snippet.code());
+    }
+
+    @Override
+    public String toString() {
+        return page + ", " + snippet.comment();
+    }
+}
