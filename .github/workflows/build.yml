@@ -50,7 +50,7 @@ jobs:
       - name: Run the gate
         if: matrix.run == 'gate'
         run: .ci/run
-      - name: Install a JDK with virtual threads
+      - name: Install JDK 25, for the stages jdk-25 and threads
         if: matrix.run != 'gate'
         uses: actions/setup-java@v5
         with:

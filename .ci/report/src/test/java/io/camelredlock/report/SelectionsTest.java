@@ -78,11 +78,11 @@ final class SelectionsTest {
                 .flatMap(list -> Stream.of(list.group(1).split("\\s+")))
                 .toList();
 
-        assertThat(selections).map(Selection::stage).isSubsetOf(names);
+        assertThat(selections).map(Selection::stage).doesNotHaveDuplicates().isSubsetOf(names);
         assertThat(ROOT.resolve(".ci/stages"))
                 .as("the line of verify stands for this option")
                 .content()
-                .contains(" README.md -DexcludedGroups=slow,camel-contract\n");
+                .contains(" readme_tests -DexcludedGroups=slow,camel-contract\n");
     }
 
     @Test
