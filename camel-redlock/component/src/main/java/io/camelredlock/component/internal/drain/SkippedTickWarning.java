@@ -25,7 +25,7 @@ public final class SkippedTickWarning {
     @FunctionalInterface
     public interface CronTimes {
 
-        /** Returns the first fire time after the given one; empty unless the consumer follows a cron schedule. May block. */
+        /** Returns the first fire time after the given one; empty unless the consumer follows a cron schedule. */
         Optional<Instant> next(Route route, DefaultConsumer consumer, Instant after);
     }
 
@@ -49,7 +49,7 @@ public final class SkippedTickWarning {
         this.isPause = isPause;
     }
 
-    /** Notes the first tick that the consumer will not fire. May block. */
+    /** Notes the first tick that the consumer will not fire. */
     void closed(@Nullable Object consumer) {
         long now = wallMillis.getAsLong();
         try {

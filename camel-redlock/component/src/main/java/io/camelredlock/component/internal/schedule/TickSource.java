@@ -55,10 +55,9 @@ public record TickSource(
         return of(route, consumer);
     }
 
-    /** Returns the next time of a cron schedule behind {@code master:}. Asks Quartz for the present trigger, which may block. */
+    /** Returns the next time of a cron schedule behind {@code master:}. It reads only the route's options, because a job store may be slow. */
     public static Optional<Instant> nextCronTime(Route route, DefaultConsumer delegate, Instant after) {
         return of(route, delegate)
-                .map(source -> source.withPresentTrigger(after.toEpochMilli(), false))
                 .filter(source -> source.interval == 0)
                 .flatMap(source -> source.schedule.next(after));
     }
@@ -140,14 +139,10 @@ public record TickSource(
 
     /** Asks Quartz for the present trigger, which may block. Returns this source unless its ticks get other names. */
     public TickSource refreshed(long now) {
-        return quartz == null ? this : withPresentTrigger(now, isStarted());
-    }
-
-    private TickSource withPresentTrigger(long now, boolean isRouteStarted) {
         if (quartz == null) {
             return this;
         }
-        quartz.refresh(now, isRouteStarted);
+        quartz.refresh(now, isStarted());
         TickSource present = quartz.source(route);
         return present.interval == interval && present.isKnown() == isKnown() ? this : present;
     }
