@@ -46,6 +46,7 @@ public final class Benchmarks {
             "BusyPermits",
             "MessageCost",
             "SplitCost",
+            "StepCost",
             "HotKey");
     private static final Duration LONGEST = Duration.ofHours(1);
 

@@ -185,6 +185,7 @@ final class HandOver {
                     "Skipping Camel's Kubernetes service: only '.ci/run soak kubernetes' has its API server");
         } else {
             groups.add(group(Service.KUBERNETES, "hand-over"));
+            groups.add(group(Service.KUBERNETES_LEASE_3_S, "hand-over-tuned"));
         }
         return groups;
     }

@@ -22,15 +22,16 @@ final class HandOverChart {
             new Series(Engine.NAME, "camel-redlock", OURS),
             new Series(Service.REDLOCK_FAILOVER_PRESET.name(), "with preset=failover", OURS),
             new Series(CrashSetup.SENTINEL_3_S_TTL_9_S.name(), "on Sentinel, preset, ttl=9s", OURS),
-            new Series(CrashSetup.THREE_MASTERS_TTL_3_S.name(), "on three masters, ttl=3s", OURS),
+            new Series(CrashSetup.THREE_MASTERS_TTL_3_S.name(), "three masters, ttl=3s, maxTtl=20s", OURS),
             new Series(Service.ZOOKEEPER_10_S_SESSION.name(), "ZooKeeper, 10 s session", THEIRS),
             new Series(Service.KUBERNETES.name(), "Kubernetes", THEIRS),
+            new Series(Service.KUBERNETES_LEASE_3_S.name(), "Kubernetes, 3 s lease", THEIRS),
             new Series(Service.FILE_LOCK.name(), "file lock", THEIRS),
             new Series(Service.FILE_LOCK_EVERY_SECOND.name(), "file lock, 1 s interval", THEIRS));
 
-    private static final int STOP_X = 210;
-    private static final int CRASH_X = 420;
-    private static final int LONGEST_BAR = 245;
+    private static final int STOP_X = 260;
+    private static final int CRASH_X = 470;
+    private static final int LONGEST_BAR = 200;
     private static final int ROW_HEIGHT = 23;
     private static final int FIRST_BASELINE = 48;
 

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks.clients;
 
+import io.camelredlock.component.RedlockComponent;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Scanner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A client in a process of its own. It takes the orders of {@link ClientMain}, and ends with its input. */
@@ -21,6 +25,9 @@ public final class ClientProcess implements AutoCloseable {
 
     /** The engine of an earlier release. The system property of this name is a folder with its jars. */
     public static final String BASELINE = "baseline";
+
+    /** A JVM without the jar of the component, which would wrap its steps. */
+    public static final String PLAIN_CAMEL = "plain Camel";
 
     private static final Path NODE_FOLDER = Path.of("target", "node-redlock");
 
@@ -54,9 +61,22 @@ public final class ClientProcess implements AutoCloseable {
         return clients;
     }
 
-    private static String baselineClassPath() {
-        return Path.of(System.getProperty(BASELINE)) + File.separator + "*" + File.pathSeparator
-                + System.getProperty("java.class.path");
+    private static String classPath(String name) {
+        String todays = System.getProperty("java.class.path");
+        return switch (name) {
+            case BASELINE -> Path.of(System.getProperty(BASELINE)) + File.separator + "*" + File.pathSeparator + todays;
+            case PLAIN_CAMEL ->
+                Stream.of(todays.split(File.pathSeparator))
+                        .filter(entry -> !isComponent(entry))
+                        .collect(Collectors.joining(File.pathSeparator));
+            default -> todays;
+        };
+    }
+
+    private static boolean isComponent(String entry) {
+        URL component =
+                RedlockComponent.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(URI.create(component.toString())).equals(Path.of(entry).toAbsolutePath());
     }
 
     /** Starts a JVM with default settings for the {@link LockClient} of this name. */
@@ -73,7 +93,7 @@ public final class ClientProcess implements AutoCloseable {
                 "-Xlog:all=warning:stderr", // On standard output, a warning of the JVM would pass for a reply.
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                 "-cp",
-                name.equals(BASELINE) ? baselineClassPath() : System.getProperty("java.class.path"),
+                classPath(name),
                 main.getName(),
                 name);
     }

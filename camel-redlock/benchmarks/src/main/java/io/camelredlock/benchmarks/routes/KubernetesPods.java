@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.camel.cluster.CamelClusterService;
 import org.apache.camel.component.kubernetes.KubernetesConfiguration;
 import org.apache.camel.component.kubernetes.cluster.KubernetesClusterService;
 
@@ -36,7 +35,7 @@ public final class KubernetesPods implements Platform {
     }
 
     /** Returns the service for this JVM's pod, with default timings. It closes the client when it stops. */
-    CamelClusterService clusterService() {
+    KubernetesClusterService clusterService() {
         KubernetesConfiguration configuration = new KubernetesConfiguration();
         configuration.setKubernetesClient(client);
         KubernetesClusterService service = new KubernetesClusterService(configuration);

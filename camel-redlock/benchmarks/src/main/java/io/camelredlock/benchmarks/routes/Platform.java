@@ -7,7 +7,10 @@ import io.camelredlock.benchmarks.routes.RouteMember.Service;
 public interface Platform extends AutoCloseable {
 
     static Platform of(Service service, String address) {
-        return service == Service.KUBERNETES ? new KubernetesPods(address) : new Platform() {};
+        return switch (service) {
+            case KUBERNETES, KUBERNETES_LEASE_3_S -> new KubernetesPods(address);
+            default -> new Platform() {};
+        };
     }
 
     default void started(long pid) {}

@@ -14,6 +14,7 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.cluster.CamelClusterService;
 import org.apache.camel.component.file.cluster.FileLockClusterService;
+import org.apache.camel.component.kubernetes.cluster.KubernetesClusterService;
 import org.apache.camel.component.zookeeper.cluster.ZooKeeperClusterService;
 import org.apache.camel.impl.DefaultCamelContext;
 
@@ -35,6 +36,8 @@ public final class RouteMember {
         REDLOCK_TTL_3_S,
         /** Its address is the name of a group of {@link KubernetesPods}. */
         KUBERNETES,
+        /** The lease lasts as long as our shortest ttl. Each of the three timings is a fifth of its default. */
+        KUBERNETES_LEASE_3_S,
         FILE_LOCK,
         /** Looks at the lock ten times as often as by default. */
         FILE_LOCK_EVERY_SECOND,
@@ -138,6 +141,13 @@ public final class RouteMember {
     public static CamelClusterService create(Service service, String address) {
         return switch (service) {
             case KUBERNETES -> new KubernetesPods(address).clusterService();
+            case KUBERNETES_LEASE_3_S -> {
+                KubernetesClusterService kubernetes = new KubernetesPods(address).clusterService();
+                kubernetes.setLeaseDurationMillis(3_000);
+                kubernetes.setRenewDeadlineMillis(2_000);
+                kubernetes.setRetryPeriodMillis(400);
+                yield kubernetes;
+            }
             case FILE_LOCK, FILE_LOCK_EVERY_SECOND -> {
                 FileLockClusterService files = new FileLockClusterService();
                 files.setRoot(address);
