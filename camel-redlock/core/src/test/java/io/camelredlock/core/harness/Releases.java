@@ -26,7 +26,8 @@ public final class Releases {
             Map.entry("0.7.0", "650ab50f3070bc67310acc84603e2f338e48b07f"),
             Map.entry("0.8.0", "6e240a9afba5f4a6b35c74f0fadfadb262e23731"),
             Map.entry("0.9.0", "754047a4b91f7a04ce179e6cd70ca64b1784f508"),
-            Map.entry("0.10.0", "50a7a0de8b21947b3f611d83071de51b5371fd11")));
+            Map.entry("0.10.0", "50a7a0de8b21947b3f611d83071de51b5371fd11"),
+            Map.entry("0.11.0", "a0b21cc29454526ade4d5ceb2921409313958925")));
 
     private Releases() {}
 
