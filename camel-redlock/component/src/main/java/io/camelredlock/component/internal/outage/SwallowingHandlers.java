@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
-import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.StepDefinitions;
@@ -16,9 +15,6 @@ import org.apache.camel.model.OnExceptionDefinition;
 
 /** Finds the error handlers of a route that would hide the failures of an outage from its consumer. */
 record SwallowingHandlers(List<OutlineStep> steps) {
-
-    private static final String OURS = "(RedlockException.class, LeadershipLostException.class)";
-    private static final String PASS_ON = "Add onException" + OURS + ".handled(false) with a step, such as a log";
 
     /**
      * A handler that ends a failure.
@@ -49,13 +45,7 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                         .filter(StepDefinitions.caughtBy(clause)::contains)
                         .findFirst();
                 if (type.isPresent()) {
-                    return catcher(
-                            step,
-                            type.get(),
-                            new Risk(
-                                    FindingId.DO_CATCH_TAKES_ITEM,
-                                    "its doCatch takes the item",
-                                    "Put doCatch" + OURS + ".rollback() before it"));
+                    return catcher(step, type.get(), HandlerKind.DO_CATCH.riskOf(block, type.get()));
                 }
             }
         }
@@ -68,9 +58,7 @@ record SwallowingHandlers(List<OutlineStep> steps) {
      */
     private static Optional<Catcher> ofRoute(OutlineStep route, Class<?> failure) {
         Optional<Catcher> deadLetters = route.children.stream().anyMatch(OutlineStep::isDeadLetterChannel)
-                ? Optional.of(new Catcher(
-                        false,
-                        new Risk(FindingId.DEAD_LETTER_TAKES_ITEM, "its dead letter channel takes the item", PASS_ON)))
+                ? Optional.of(new Catcher(false, HandlerKind.DEAD_LETTER.riskOf(route, Throwable.class.getName())))
                 : Optional.empty();
         for (String type : typesOf(failure).toList()) {
             for (OutlineStep step : route.children) {
@@ -78,13 +66,7 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                         && clause.getOnWhen() == null
                         && clause.getExceptions().contains(type)) {
                     return ends(clause, deadLetters.isPresent())
-                            ? catcher(
-                                    step,
-                                    type,
-                                    new Risk(
-                                            FindingId.ON_EXCEPTION_TAKES_ITEM,
-                                            "its onException for " + type + " takes the item",
-                                            PASS_ON))
+                            ? catcher(step, type, HandlerKind.ON_EXCEPTION.riskOf(route, type))
                             : deadLetters.filter(channel -> step.children.isEmpty());
                 }
             }

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outage;
+
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import org.apache.camel.model.ProcessorDefinitionHelper;
+
+/** The kinds of error handler that can take a good item for bad input, each with its finding. */
+enum HandlerKind {
+    DEAD_LETTER(FindingId.DEAD_LETTER_TAKES_ITEM),
+    ON_EXCEPTION(FindingId.ON_EXCEPTION_TAKES_ITEM),
+    DO_CATCH(FindingId.DO_CATCH_TAKES_ITEM);
+
+    private static final String OURS =
+            "io.camelredlock.core.RedlockException.class, io.camelredlock.component.LeadershipLostException.class";
+
+    private final FindingId id;
+
+    HandlerKind(FindingId id) {
+        this.id = id;
+    }
+
+    /**
+     * Describes a handler of this kind.
+     *
+     * @param owner the route or the doTry that has the handler
+     * @param type the class of exceptions by which the handler gets ours
+     */
+    Risk riskOf(OutlineStep owner, String type) {
+        String route = "route '" + ProcessorDefinitionHelper.getRouteId(owner.definition) + "'";
+        String handler =
+                switch (this) {
+                    case DEAD_LETTER -> "dead letter channel";
+                    case ON_EXCEPTION -> "onException for " + type;
+                    case DO_CATCH -> "doCatch";
+                };
+        return new Risk(
+                id,
+                "its " + handler + " takes the item in " + route
+                        + ". If that handler takes one part, as in a split, the rest of the item can be lost too",
+                this == DO_CATCH
+                        ? "Put doCatch(" + OURS + ").rollback() before it"
+                        : "Add onException(" + OURS + ").handled(false) with a step, such as a log, to " + route);
+    }
+}
