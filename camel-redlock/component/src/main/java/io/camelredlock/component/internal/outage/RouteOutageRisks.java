@@ -185,9 +185,7 @@ record RouteOutageRisks(
                     ? List.of()
                     : List.of(new Risk(FindingId.QUEUE_IN_MEMORY, "its queue forgets the message", cure));
         }
-        Stream<Risk> ofHandlers = Stream.concat(ofLease.stream(), ofTerm.stream())
-                .filter(catcher -> !catcher.isMeant())
-                .map(SwallowingHandlers.Catcher::risk);
+        Stream<Risk> ofHandlers = SwallowingHandlers.risksOf(Stream.concat(ofLease.stream(), ofTerm.stream()));
         Stream<Risk> ofConsumer = Stream.concat(
                 source.losses().stream(), source.lossWhilePaused().filter(loss -> failsWhilePaused).stream());
         return Stream.concat(ofConsumer, ofHandlers).distinct().toList();

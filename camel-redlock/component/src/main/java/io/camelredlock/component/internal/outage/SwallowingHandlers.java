@@ -5,7 +5,9 @@ import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.StepDefinitions;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -19,9 +21,26 @@ record SwallowingHandlers(List<OutlineStep> steps) {
     /**
      * A handler that ends a failure.
      *
-     * @param isMeant whether it names one of our exceptions, so that its author knows what it gets
+     * @param type the class of exceptions by which it gets the failure
+     * @param owner the route or the doTry that has it
      */
-    record Catcher(boolean isMeant, Risk risk) {}
+    record Catcher(HandlerKind kind, String type, OutlineStep owner) {
+
+        /** Whether it names one of our exceptions, so that its author knows what it gets. */
+        boolean isMeant() {
+            return type.startsWith("io.camelredlock.");
+        }
+    }
+
+    /** Describes the first of each kind of handler, because hundreds of called routes may inherit the same one. */
+    static Stream<Risk> risksOf(Stream<Catcher> catchers) {
+        Map<Object, Risk> risks = new LinkedHashMap<>();
+        catchers.filter(found -> !found.isMeant())
+                .forEach(found -> risks.computeIfAbsent(
+                        found.kind == HandlerKind.ON_EXCEPTION ? found.type : found.kind,
+                        first -> found.kind.riskOf(found.owner, found.type)));
+        return risks.values().stream();
+    }
 
     /**
      * Returns the handlers that end this failure.
@@ -45,7 +64,7 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                         .filter(StepDefinitions.caughtBy(clause)::contains)
                         .findFirst();
                 if (type.isPresent()) {
-                    return catcher(step, type.get(), HandlerKind.DO_CATCH.riskOf(block, type.get()));
+                    return unlessFailsAgain(step, new Catcher(HandlerKind.DO_CATCH, type.get(), block));
                 }
             }
         }
@@ -58,7 +77,7 @@ record SwallowingHandlers(List<OutlineStep> steps) {
      */
     private static Optional<Catcher> ofRoute(OutlineStep route, Class<?> failure) {
         Optional<Catcher> deadLetters = route.children.stream().anyMatch(OutlineStep::isDeadLetterChannel)
-                ? Optional.of(new Catcher(false, HandlerKind.DEAD_LETTER.riskOf(route, Throwable.class.getName())))
+                ? Optional.of(new Catcher(HandlerKind.DEAD_LETTER, Throwable.class.getName(), route))
                 : Optional.empty();
         for (String type : typesOf(failure).toList()) {
             for (OutlineStep step : route.children) {
@@ -66,7 +85,7 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                         && clause.getOnWhen() == null
                         && clause.getExceptions().contains(type)) {
                     return ends(clause, deadLetters.isPresent())
-                            ? catcher(step, type, HandlerKind.ON_EXCEPTION.riskOf(route, type))
+                            ? unlessFailsAgain(step, new Catcher(HandlerKind.ON_EXCEPTION, type, route))
                             : deadLetters.filter(channel -> step.children.isEmpty());
                 }
             }
@@ -97,9 +116,9 @@ record SwallowingHandlers(List<OutlineStep> steps) {
                         .isEmpty();
     }
 
-    private static Optional<Catcher> catcher(OutlineStep clause, String type, Risk risk) {
+    private static Optional<Catcher> unlessFailsAgain(OutlineStep clause, Catcher catcher) {
         boolean failsAgain = clause.children.stream().anyMatch(step -> step.is("rollback", "throwException"));
-        return failsAgain ? Optional.empty() : Optional.of(new Catcher(type.startsWith("io.camelredlock."), risk));
+        return failsAgain ? Optional.empty() : Optional.of(catcher);
     }
 
     private static Stream<String> typesOf(Class<?> failure) {
