@@ -54,8 +54,8 @@ final class SpringBootDrillIT {
                 routes.from("master:inbox:file:" + inbox + "?noop=true").process(this::store));
 
         assertThatThrownBy(drill::run)
-                .hasMessageStartingWith("The route failed the drill.\nno change: ok\nnew leader: REPEATED ")
-                .hasMessageContaining("deployment: REPEATED ")
+                .hasMessageStartingWith("The route failed the drill.\nno change: ok; longest gap ")
+                .hasMessageContainingAll("new leader: REPEATED ", "deployment: REPEATED ")
                 .hasMessageEndingWith(" 0 never arrived, and 0 arrived too late.");
     }
 

@@ -1,27 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
+import static io.camelredlock.testkit.internal.drill.DrillCluster.require;
+import static java.util.Objects.requireNonNull;
+
 import io.camelredlock.testkit.LeaderChangeDrill.Event;
-import io.camelredlock.testkit.LeaderChangeDrill.Fault;
+import io.camelredlock.testkit.LeaderChangeDrill.Launcher;
 import io.camelredlock.testkit.LeaderChangeDrill.Member;
 import io.camelredlock.testkit.LeaderChangeDrill.Report;
-import io.camelredlock.testkit.LeaderChangeDrill.Sender;
 import io.camelredlock.testkit.LeaderChangeDrill.Starter;
+import io.camelredlock.testkit.internal.drill.DrillCluster;
 import io.camelredlock.testkit.internal.drill.DrillMember;
 import io.camelredlock.testkit.internal.drill.ItemFlow;
 import io.camelredlock.testkit.internal.drill.ItemFlow.Faults;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.StringJoiner;
 import java.util.concurrent.Callable;
-import java.util.function.ToIntBiFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import redis.clients.jedis.Jedis;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a {@link LeaderChangeDrill}. Items flow on a thread of their own from the first event to the last, so that each change
@@ -30,53 +24,51 @@ import redis.clients.jedis.Jedis;
  */
 final class DrillRun implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderChangeDrill.class);
-    private static final Duration LONGEST_MEETING = Duration.ofSeconds(20); // two default ttls
+    private static final Duration LONGEST_WAIT_FOR_WORK = Duration.ofSeconds(2); // four default polls
+    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(3); // more than any default takeover wait
+    private static final Duration LONGEST_LEASE = Duration.ofSeconds(20); // the preset's ttl
     private static final int BACKLOG = 30; // more than an MQTT broker's usual window
 
     private final RedisNodes redis;
-    private final Starter starter;
-    private final Duration patience;
-    private final ToIntBiFunction<Fault, Event> tolerated;
     private final ItemFlow items;
-    private final List<DrillMember> running = new ArrayList<>();
-    private final Map<Map.Entry<Fault, Event>, Integer> counts = new HashMap<>();
-    private final List<String> lines = new ArrayList<>();
-    private boolean failed;
+    private final DrillVerdict verdict;
+    private final boolean lostLeases;
+    private final DrillCluster members;
+    private boolean metWork;
 
-    DrillRun(
-            RedisNodes redis,
-            Starter starter,
-            Sender sender,
-            Callable<? extends Collection<Integer>> reader,
-            Duration patience,
-            ToIntBiFunction<Fault, Event> tolerated) {
+    DrillRun(RedisNodes redis, Starter starter, ItemFlow items, DrillVerdict verdict, boolean lostLeases) {
         this.redis = redis;
-        this.starter = starter;
-        this.patience = patience;
-        this.tolerated = tolerated;
-        this.items = new ItemFlow(sender::send, reader, patience);
+        this.items = items;
+        this.verdict = verdict;
+        this.lostLeases = lostLeases;
+        this.members = new DrillCluster(redis, nodes -> wrap(starter.start(nodes)), items, lostLeases);
     }
 
-    Report play(Duration interval) throws Exception {
+    private static DrillMember wrap(Member started) {
+        return new DrillMember(started.camel(), started.application());
+    }
+
+    Report play(@Nullable Launcher launcher) throws Exception {
         try {
-            playEvents(interval);
+            playOrderlyChanges();
+            if (lostLeases) {
+                playCutOff(members.oldest(), members.newest());
+                playOutages(members.oldest(), members.newest());
+            }
+            if (launcher != null) {
+                playCrash(launcher, members.oldest());
+            }
         } catch (AssertionError cause) {
-            lines.add(0, cause.getMessage());
-            throw new AssertionError("The drill could not go on. " + String.join("\n", lines), cause);
+            throw verdict.abort(cause);
         }
-        lines.add(items.summary());
-        Report report = new Report(counts, lines);
-        if (failed) {
-            throw new AssertionError("The route failed the drill.\n" + report);
-        }
-        return report;
+        return verdict.conclude(metWork, items.summary());
     }
 
-    private void playEvents(Duration interval) throws Exception {
-        DrillMember first = startFirst();
-        DrillMember second = startBeside(first);
-        items.begin(interval);
+    private void playOrderlyChanges() throws Exception {
+        DrillMember first = members.startFirst();
+        awaitLead(first);
+        DrillMember second = members.startBeside(first);
+        items.begin();
         record(Event.NO_CHANGE, items.judge());
 
         move(first, second);
@@ -86,7 +78,7 @@ final class DrillRun implements AutoCloseable {
         record(Event.SECOND_TERM, items.judge());
 
         leaveWithoutLeader(first, second);
-        move(first, second);
+        moveAtOnce(first, second);
         record(Event.NO_LEADER, items.judge());
 
         DrillMember third = replace(second, first);
@@ -95,45 +87,68 @@ final class DrillRun implements AutoCloseable {
         record(Event.DEPLOYMENT, ofFirstStop.plus(items.judge()));
     }
 
-    private DrillMember startFirst() throws Exception {
-        DrillMember member = start();
-        items.await(LONGEST_MEETING, () -> isRedisInUse() || member.leadsAny());
-        require(
-                isRedisInUse(),
-                "The first member does not use the drill's Redis. Give each member the starter's argument as its option nodes.");
-        awaitLead(member);
-        return member;
+    private void playCutOff(DrillMember leader, DrillMember other) throws Exception {
+        moveAtOnce(other, leader); // the option balance may have spread the namespaces
+        members.cutOff(leader);
+        awaitInOutage("Nobody has taken over from a leader that is cut off", other::leadsAll);
+        record(Event.CUT_OFF, items.judge());
+
+        leader.setDisabled(true);
+        members.reconnectAll();
+        awaitChange("A member has not come back to Redis", () -> leader.followsEverywhere(other));
+        awaitWork(other);
+        leader.setDisabled(false);
+        other.setDisabled(true); // for good, so that the same member leads after each outage
+        awaitInOutage("The member that was cut off does not lead again", leader::leadsAll);
+        record(Event.COMEBACK, items.judge());
     }
 
-    private DrillMember startBeside(DrillMember other) throws Exception {
-        DrillMember member = start();
-        require(!member.sharesContextWith(other), "The starter returned a context twice. Start a new one each time.");
-        items.await(LONGEST_MEETING, () -> member.knows(other) || member.leadsBeside(other));
-        require(
-                member.knows(other),
-                "The members do not see each other, so they use different Redis servers, databases or key prefixes."
-                        + " Give each member the starter's argument as its option nodes, and the same other options.");
-        return member;
+    private void playOutages(DrillMember leader, DrillMember other) throws Exception {
+        members.cutOff(leader);
+        members.cutOff(other);
+        awaitInOutage("The leader still leads without Redis", () -> !leader.leadsAny());
+        members.reconnectAll();
+        awaitInOutage("Nobody leads although Redis is back", leader::leadsAll);
+        record(Event.REDIS_AWAY, items.judge());
+
+        awaitWork(leader);
+        redis.get(0).kill();
+        redis.get(0).restartEmpty();
+        items.awaitInOutage(LONGEST_LEASE, () -> !leader.leadsAny()); // with the preset, the term may go on
+        awaitInOutage("Nobody leads although Redis has restarted", leader::leadsAll);
+        record(Event.REDIS_EMPTY, items.judge());
     }
 
-    private DrillMember start() throws Exception {
-        Member started = starter.start(redis.addresses());
-        DrillMember member = new DrillMember(started.camel(), started.application());
-        running.add(member);
-        require(
-                items.await(patience, member::hasNamespace), // a route controller may start the routes later
-                "The member has no clustered route. Start its context with a RedlockClusterService,"
-                        + " and with a route behind master: or under a ClusteredRoutePolicy.");
-        return member;
-    }
-
-    private boolean isRedisInUse() {
-        try (Jedis own = redis.get(0).jedis()) {
-            return own.clientList().lines().count() > 1;
+    private void playCrash(Launcher launcher, DrillMember survivor) throws Exception {
+        try (JvmProcess victim = requireNonNull(launcher.launch(redis.addresses()), "The launcher returned null.")) {
+            members.awaitJoin(victim);
+            awaitWork(survivor);
+            members.giveWayTo(victim);
+            Faults beforeKill = items.judge();
+            DrillCluster.requireAlive(victim);
+            require(
+                    beforeKill.standstills() == 0,
+                    "Nothing arrives while the launched JVM leads. Its source and target must be those of the sender and the reader,"
+                            + " so neither can be in memory. If it only starts slowly, raise the patience.");
+            items.awaitArrival(LONGEST_WAIT_FOR_WORK); // the only sign of work that another JVM gives
+            victim.kill();
+            survivor.setDisabled(false);
+            awaitInOutage("Nobody has taken over from a dead leader", survivor::leadsAll);
+            record(Event.CRASH, beforeKill.plus(items.judge()));
         }
     }
 
+    /** A judgement tends to end with a poll, so a change that followed at once would find the route idle. */
+    private void awaitWork(DrillMember leader) throws InterruptedException {
+        metWork |= leader.awaitWork(LONGEST_WAIT_FOR_WORK);
+    }
+
     private void move(DrillMember from, DrillMember to) throws Exception {
+        awaitWork(from);
+        moveAtOnce(from, to);
+    }
+
+    private void moveAtOnce(DrillMember from, DrillMember to) throws Exception {
         to.setDisabled(false);
         from.setDisabled(true);
         awaitLead(to);
@@ -144,6 +159,7 @@ final class DrillRun implements AutoCloseable {
     private void leaveWithoutLeader(DrillMember leader, DrillMember follower) throws Exception {
         follower.setDisabled(true);
         awaitChange("The follower does not know the leader", () -> follower.followsEverywhere(leader));
+        awaitWork(leader);
         leader.setDisabled(true);
         awaitChange("The leader has not stepped down", follower::knowsNoLeader);
         require(
@@ -153,10 +169,10 @@ final class DrillRun implements AutoCloseable {
     }
 
     private DrillMember replace(DrillMember leader, DrillMember next) throws Exception {
-        running.remove(leader);
-        leader.close();
+        awaitWork(leader);
+        members.stop(leader);
         awaitLead(next);
-        return startBeside(next);
+        return members.startBeside(next);
     }
 
     private void awaitLead(DrillMember member) throws Exception {
@@ -169,45 +185,19 @@ final class DrillRun implements AutoCloseable {
                 failure + " after " + DrillMember.LONGEST_STOP.toSeconds() + " s. The members' log says why.");
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new AssertionError(otherwise);
-        }
+    private void awaitInOutage(String failure, Callable<Boolean> done) throws Exception {
+        require(
+                items.awaitInOutage(LONGEST_OUTAGE, done),
+                failure + " after " + LONGEST_OUTAGE.toSeconds() + " s. The members' log says why.");
     }
 
     private void record(Event event, Faults found) {
-        String start = event.inWords() + ": ";
-        StringJoiner line = new StringJoiner("; ", start, "").setEmptyValue(start + "ok");
-        record(event, Fault.STANDSTILL, found.standstills(), "for " + patience.toMillis() + " ms", line);
-        record(event, Fault.MISSING, found.missing().cardinality(), ItemFlow.describe(found.missing()), line);
-        record(event, Fault.REPEATED, found.repeated().cardinality(), ItemFlow.describe(found.repeated()), line);
-        lines.add(line.toString());
-        LOG.info("Drill, {}", line);
+        verdict.record(event, found, items.takeLongestGap());
     }
 
-    private void record(Event event, Fault fault, int count, String detail, StringJoiner line) {
-        if (count > 0) {
-            int maximum = tolerated.applyAsInt(fault, event);
-            String verdict =
-                    count <= maximum ? ", tolerated" : maximum > 0 ? ", but at most " + maximum + " tolerated" : "";
-            counts.put(Map.entry(fault, event), count);
-            line.add(fault + " " + detail + verdict);
-            failed |= count > maximum;
-        }
-    }
-
-    /** Stops the newest member first, because the other one leads. A member that fails to stop keeps no other running. */
     @Override
     public void close() {
         items.close();
-        stopFrom(0);
-    }
-
-    private void stopFrom(int index) {
-        if (index < running.size()) {
-            try (DrillMember member = running.get(index)) {
-                stopFrom(index + 1);
-            }
-        }
+        members.close();
     }
 }

@@ -3,25 +3,29 @@ package io.camelredlock.testkit;
 
 import static java.util.Objects.requireNonNull;
 
+import io.camelredlock.testkit.internal.drill.ItemFlow;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Rehearses changes of leader on a route behind {@code master:} or under a {@code ClusteredRoutePolicy}.
  *
  * <p>The drill starts Redis and two members in this JVM, and sends items with the numbers 0, 1, 2 and so on while it plays each
  * {@link Event}. It fails if an item is missing or repeated, or if the route stands still, unless you tolerate that {@link Fault}.
- * A sound poller passes in about half a minute. Each event with missing items adds the {@link #patience}.
+ * A sound poller passes in about half a minute, and slow steps add to that. Each event with missing items adds the {@link #patience}.
  *
- * <p>All namespaces move together, and every change is an orderly one: the drill plays no crash and no lost lease. It needs Camel on
- * the class path. Not thread-safe.
+ * <p>All namespaces move together, and every change is an orderly one unless you ask for {@link #lostLeases} or {@link #crashes}. The
+ * drill sees only what arrives, so it cannot see two members working at once. It needs Camel on the class path. Not thread-safe.
  */
 public final class LeaderChangeDrill {
 
@@ -30,15 +34,18 @@ public final class LeaderChangeDrill {
     private final Callable<? extends Collection<Integer>> reader;
     private final Map<Fault, Integer> toleratedAnywhere = new HashMap<>();
     private final Map<Map.Entry<Fault, Event>, Integer> toleratedAtEvent = new HashMap<>();
-    private Duration interval = Duration.ofMillis(50);
+    private @Nullable Duration interval;
     private Duration patience = Duration.ofSeconds(10);
+    private boolean lostLeases;
+    private @Nullable Launcher launcher;
 
     /**
      * Describes a drill. The sender and the reader must use no member, because the drill stops each.
      *
      * @param starter starts one more member each time
      * @param sender sends one item to the source of the route
-     * @param reader returns the numbers of all items that have arrived so far, <b>with repetitions</b>; more arrive while it reads
+     * @param reader returns the numbers of all items that have arrived so far, <b>with repetitions</b>; more arrive while it reads.
+     *     The drill also calls it on a thread of its own, but never twice at once
      */
     public LeaderChangeDrill(Starter starter, Sender sender, Callable<? extends Collection<Integer>> reader) {
         this.starter = requireNonNull(starter, "starter");
@@ -46,7 +53,31 @@ public final class LeaderChangeDrill {
         this.reader = requireNonNull(reader, "reader");
     }
 
-    /** Sets the time between two items, 50 ms by default. The route should be busy, but keep up. */
+    /**
+     * Returns the properties under {@code camel.cluster.redlock} that fit a member's settings for production to the drill's Redis. Let
+     * them override the application's own. They set the address, say that it never moves, make the password optional, and give all
+     * members one {@code clusterId}. The preset, the ttl and the key prefix stay yours. Later releases may add properties.
+     *
+     * @param nodes the argument of the {@link Starter} or the {@link Launcher}
+     * @return a new map, to which you may add properties of your own
+     */
+    public static Map<String, String> properties(String nodes) {
+        if (requireNonNull(nodes, "nodes").isBlank()) {
+            throw new IllegalArgumentException("nodes is empty: pass the argument of the starter or the launcher");
+        }
+        // No value is empty, because Camel Main 4.22 refuses that.
+        Map<String, String> properties = new LinkedHashMap<>();
+        properties.put("camel.cluster.redlock.nodes", nodes);
+        properties.put("camel.cluster.redlock.address-lag", "0");
+        properties.put("camel.cluster.redlock.password-optional", "true");
+        properties.put("camel.cluster.redlock.cluster-id", "drill");
+        return properties;
+    }
+
+    /**
+     * Fixes the time between two items. The route must keep up, and the log warns if its backlog grows. By default the drill sends an
+     * item every 50 ms, but stays only about two seconds of work ahead of a slower route.
+     */
     public LeaderChangeDrill interval(Duration interval) {
         this.interval = positive("interval", interval);
         return this;
@@ -55,6 +86,25 @@ public final class LeaderChangeDrill {
     /** Sets how long the drill waits without progress, 10 s by default. It must exceed the delay of a poll, a batch or a login. */
     public LeaderChangeDrill patience(Duration patience) {
         this.patience = positive("patience", patience);
+        return this;
+    }
+
+    /**
+     * Also plays {@link Event#CUT_OFF}, {@link Event#COMEBACK}, {@link Event#REDIS_AWAY} and {@link Event#REDIS_EMPTY}, which add about
+     * two minutes with default options. Even a sound route may then repeat the items in progress. Each member gets an address of its
+     * own for Redis, so all need the {@code clusterId} of {@link #properties}.
+     */
+    public LeaderChangeDrill lostLeases() {
+        lostLeases = true;
+        return this;
+    }
+
+    /**
+     * Also plays {@link Event#CRASH}, with one more member in a JVM of its own. The sender and the reader must reach that member's source
+     * and target. Even a sound route may then repeat the items that it had not yet acknowledged.
+     */
+    public LeaderChangeDrill crashes(Launcher launcher) {
+        this.launcher = requireNonNull(launcher, "launcher");
         return this;
     }
 
@@ -82,17 +132,20 @@ public final class LeaderChangeDrill {
     }
 
     /**
-     * Plays all events, and logs the result of each. However it ends, it stops Redis and each member that the starter has returned.
+     * Plays the events, and logs the result of each. However it ends, it stops Redis and each member that it was given.
      *
      * @return the report, if it has only tolerated faults
      * @throws AssertionError with the report, if it has another fault; or with the cause, if the drill would prove nothing, as when
      *     the members use different Redis servers, the route is not clustered, or no item arrives
-     * @throws Exception if the starter or the reader throws it
+     * @throws Exception if the starter, the launcher or the reader throws it
      */
     public Report run() throws Exception {
+        ItemFlow items = new ItemFlow(
+                sender::send, reader, interval, patience, LoggerFactory.getLogger(LeaderChangeDrill.class));
+        DrillVerdict verdict = new DrillVerdict(patience, this::maximum);
         try (RedisNodes redis = RedisNodes.start(1);
-                DrillRun run = new DrillRun(redis, starter, sender, reader, patience, this::maximum)) {
-            return run.play(interval);
+                DrillRun run = new DrillRun(redis, starter, items, verdict, lostLeases)) {
+            return run.play(launcher);
         }
     }
 
@@ -118,8 +171,16 @@ public final class LeaderChangeDrill {
     @FunctionalInterface
     public interface Starter {
 
-        /** Starts a new member with this value for the option {@code nodes}. If it throws, it must itself stop what it has started. */
+        /** Starts a new member with the {@link LeaderChangeDrill#properties} for these nodes. If it throws, it must itself stop what it has started. */
         Member start(String nodes) throws Exception;
+    }
+
+    /** Starts the member that will crash. */
+    @FunctionalInterface
+    public interface Launcher {
+
+        /** Starts the application in a new JVM, with the {@link LeaderChangeDrill#properties} for these nodes. The drill waits for it, and kills it. */
+        JvmProcess launch(String nodes) throws Exception;
     }
 
     /** Sends items. */
@@ -150,7 +211,7 @@ public final class LeaderChangeDrill {
         }
     }
 
-    /** What the drill plays, in this order. Later releases may add events. */
+    /** What the drill plays, in this order. Those after {@link #DEPLOYMENT} are played only on request. Later releases may add events. */
     public enum Event {
         /** The first member leads, and nothing changes. A fault here has nothing to do with a change of leader. */
         NO_CHANGE,
@@ -161,10 +222,20 @@ public final class LeaderChangeDrill {
         /** Nobody leads while 30 items are sent. Then the second member does. */
         NO_LEADER,
         /** Each member in turn stops while it leads, and a new one starts in its place. */
-        DEPLOYMENT;
+        DEPLOYMENT,
+        /** The leader is cut off from Redis and loses its lease. The other member takes over. */
+        CUT_OFF,
+        /** The member that was cut off reaches Redis again, and the other one steps down for it. */
+        COMEBACK,
+        /** No member reaches Redis until the lease is lost. Then the same member leads again. */
+        REDIS_AWAY,
+        /** Redis restarts without its data. The same member leads afterwards. */
+        REDIS_EMPTY,
+        /** A member in a JVM of its own takes over, and is killed while it leads. Another one takes over when the lease has run out. */
+        CRASH;
 
         String inWords() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ').replace("redis", "Redis");
         }
     }
 
@@ -174,7 +245,7 @@ public final class LeaderChangeDrill {
         MISSING,
         /** An item has arrived more than once. */
         REPEATED,
-        /** No new item has arrived for as long as the patience. The items that were sent meanwhile are missing too. */
+        /** A member leads, but no new item has arrived for as long as the patience. The items that were sent meanwhile are missing too. */
         STANDSTILL
     }
 
@@ -182,10 +253,12 @@ public final class LeaderChangeDrill {
     public static final class Report {
 
         private final Map<Map.Entry<Fault, Event>, Integer> counts;
+        private final Map<Event, Duration> gaps;
         private final List<String> lines;
 
-        Report(Map<Map.Entry<Fault, Event>, Integer> counts, List<String> lines) {
+        Report(Map<Map.Entry<Fault, Event>, Integer> counts, Map<Event, Duration> gaps, List<String> lines) {
             this.counts = Map.copyOf(counts);
+            this.gaps = Map.copyOf(gaps);
             this.lines = List.copyOf(lines);
         }
 
@@ -199,6 +272,14 @@ public final class LeaderChangeDrill {
             return Stream.of(Event.values())
                     .mapToInt(event -> count(fault, event))
                     .sum();
+        }
+
+        /**
+         * Returns the longest time in which no new item arrived at this event, or zero if the drill did not play it. That includes the old
+         * leader's stop and the time without a leader, and is exact to about 0.2 s with a quick reader. No gap fails a drill.
+         */
+        public Duration longestGap(Event event) {
+            return gaps.getOrDefault(requireNonNull(event, "event"), Duration.ZERO);
         }
 
         /** Returns one line for each event, and a summary. The text is for people, and may change. */

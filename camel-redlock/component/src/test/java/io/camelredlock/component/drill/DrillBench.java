@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.testkit.LeaderChangeDrill;
 import io.camelredlock.testkit.LeaderChangeDrill.Member;
@@ -14,8 +15,11 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
@@ -29,7 +33,16 @@ final class DrillBench {
     final List<Integer> target = new CopyOnWriteArrayList<>();
     final List<CamelContext> contexts = new CopyOnWriteArrayList<>();
     private volatile String redis = "";
-    private volatile Thread sender;
+    private final Set<Thread> callers = ConcurrentHashMap.newKeySet();
+    private final Consumer<RedlockClusterService> options;
+
+    DrillBench() {
+        this(service -> {});
+    }
+
+    DrillBench(Consumer<RedlockClusterService> options) {
+        this.options = options;
+    }
 
     LeaderChangeDrill drill(Starter starter) {
         return new LeaderChangeDrill(
@@ -38,10 +51,13 @@ final class DrillBench {
                     return starter.start(nodes);
                 },
                 item -> {
-                    sender = Thread.currentThread();
+                    callers.add(Thread.currentThread());
                     source.add(item);
                 },
-                () -> target);
+                () -> {
+                    callers.add(Thread.currentThread());
+                    return target;
+                });
     }
 
     Member sound(String nodes) throws Exception {
@@ -50,6 +66,7 @@ final class DrillBench {
 
     Member member(String nodes, LambdaRouteBuilder routes) throws Exception {
         TestMember member = TestMember.of(nodes, "member-" + contexts.size());
+        options.accept(member.service);
         contexts.add(member.context);
         RouteBuilder.addRoutes(member.context, routes);
         return new Member(member.start().context);
@@ -63,8 +80,15 @@ final class DrillBench {
 
     void assertNothingRuns() {
         assertThat(contexts).isNotEmpty().allMatch(CamelContext::isStopped);
-        await("the sender's end").atMost(PATIENCE).until(() -> sender == null || !sender.isAlive());
-        String[] address = redis.split(":", -1);
+        callers.remove(Thread.currentThread());
+        await("the end of the drill's threads")
+                .atMost(PATIENCE)
+                .until(() -> callers.stream().noneMatch(Thread::isAlive));
+        assertClosed(redis);
+    }
+
+    static void assertClosed(String node) {
+        String[] address = node.split(":", -1);
         assertThatThrownBy(() -> new Socket(address[0], Integer.parseInt(address[1])).close())
                 .isInstanceOf(ConnectException.class);
     }

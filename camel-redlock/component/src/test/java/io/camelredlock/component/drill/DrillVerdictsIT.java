@@ -93,8 +93,10 @@ final class DrillVerdictsIT {
     }
 
     private static void store(RouteDefinition route, DrillBench bench) {
-        route.process(exchange ->
-                bench.target.add(Integer.valueOf(exchange.getMessage().getBody(String.class))));
+        route.delay(10)
+                .syncDelayed()
+                .process(exchange ->
+                        bench.target.add(Integer.valueOf(exchange.getMessage().getBody(String.class))));
     }
 
     private void assertSound(DrillBench bench, Path inbox, Starter starter) throws Exception {
@@ -108,7 +110,8 @@ final class DrillVerdictsIT {
                 .run();
 
         assertThat(report.toString())
-                .startsWith("no change: ok\nnew leader: ok\nsecond term: ok\nno leader: ok\ndeployment: ok\nOf ")
+                .containsPattern(
+                        "^no change: ok;.*\nnew leader: ok;.*\nsecond term: ok;.*\nno leader: ok;.*\ndeployment: ok;.*\nOf ")
                 .endsWith(" items, 0 never arrived, and 0 arrived too late.");
         assertThat(bench.contexts).hasSize(4).allMatch(context -> context.isStopped());
     }
@@ -168,7 +171,7 @@ final class DrillVerdictsIT {
         assertThatThrownBy(repeatsTwoAtNewLeader(bench)
                         .tolerate(REPEATED, DEPLOYMENT)
                         .tolerate(MISSING)::run)
-                .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1)\n");
+                .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1); longest gap ");
     }
 
     private static LeaderChangeDrill repeatsTwoAtNewLeader(DrillBench bench) {

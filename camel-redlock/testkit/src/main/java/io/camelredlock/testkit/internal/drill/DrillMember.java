@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Route;
 import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelPreemptiveClusterService;
 import org.apache.camel.cluster.CamelPreemptiveClusterView;
@@ -70,12 +72,44 @@ public final class DrillMember implements AutoCloseable {
         return leaders().stream().allMatch(String::isEmpty);
     }
 
+    boolean knowsAnyBut(Set<String> ids) throws Exception {
+        return ofEachView(view -> view.getMembers().stream().anyMatch(member -> !ids.contains(member.getId())))
+                .contains(true);
+    }
+
+    boolean followsOthersThan(Set<String> ids) throws Exception {
+        return leaders().stream().noneMatch(leader -> leader.isEmpty() || ids.contains(leader));
+    }
+
+    /** Waits until an exchange runs in a clustered route, and returns whether one did. It looks often, because a step can be short. */
+    public boolean awaitWork(Duration limit) throws InterruptedException {
+        List<String> routes = camel.getRoutes().stream()
+                .filter(DrillMember::isClustered)
+                .map(Route::getId)
+                .toList();
+        long start = System.nanoTime();
+        while (routes.stream().allMatch(route -> camel.getInflightRepository().size(route) == 0)) {
+            if (System.nanoTime() - start > limit.toNanos()) {
+                return false;
+            }
+            Thread.sleep(2);
+        }
+        return true;
+    }
+
+    /** Camel's policy is not part of its API jar, hence the name. If this misses a route, the report says that no change met work. */
+    private static boolean isClustered(Route route) {
+        return route.getEndpoint().getEndpointUri().startsWith("master:")
+                || route.getRoutePolicyList().stream()
+                        .anyMatch(policy -> policy.getClass().getSimpleName().equals("ClusteredRoutePolicy"));
+    }
+
     private List<String> leaders() throws Exception {
         return ofEachView(
                 view -> view.getLeader().map(CamelClusterMember::getId).orElse(""));
     }
 
-    private List<String> ids() throws Exception {
+    List<String> ids() throws Exception {
         return ofEachView(view -> view.getLocalMember().getId());
     }
 
