@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.Consumer;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Processor;
@@ -23,11 +24,13 @@ public class Mqtt3Subscriber extends PahoComponent {
 
     @Override
     protected Endpoint createEndpoint(String uri, String topic, Map<String, Object> options) throws Exception {
+        AtomicInteger attempts = new AtomicInteger(); // since the last connection
         Endpoint endpoint =
                 new PahoEndpoint(uri, topic, this, getConfiguration().copy()) {
                     @Override
                     public Consumer createConsumer(Processor steps) throws Exception {
-                        Consumer consumer = new Subscription(this, steps, createMqttConnectOptions(getConfiguration()));
+                        Consumer consumer =
+                                new Subscription(this, steps, attempts, createMqttConnectOptions(getConfiguration()));
                         configureConsumer(consumer);
                         return consumer;
                     }
@@ -38,11 +41,13 @@ public class Mqtt3Subscriber extends PahoComponent {
 
     private static class Subscription extends PahoConsumer {
 
+        private final AtomicInteger attempts;
         private final MqttConnectOptions options;
         private ScheduledExecutorService watch;
 
-        Subscription(Endpoint endpoint, Processor steps, MqttConnectOptions options) {
+        Subscription(Endpoint endpoint, Processor steps, AtomicInteger attempts, MqttConnectOptions options) {
             super(endpoint, steps);
+            this.attempts = attempts;
             this.options = options;
             options.setAutomaticReconnect(false); // Paho would also reconnect on a follower
             options.setMqttVersion(MqttConnectOptions.MQTT_VERSION_3_1_1); // or it would try again with 3.1
@@ -57,6 +62,10 @@ public class Mqtt3Subscriber extends PahoComponent {
 
         private void subscribeAnew() throws Exception {
             var settings = getEndpoint().getConfiguration();
+            if (settings.getServerURIs() != null) { // one at a time, or Paho would go on after the time-out
+                String[] brokers = settings.getServerURIs().split(",", -1);
+                options.setServerURIs(new String[] {brokers[attempts.getAndIncrement() % brokers.length]});
+            }
             setClient(new MqttClient(settings.getBrokerUrl(), settings.getClientId(), new MemoryPersistence()) {
                 @Override
                 public void subscribe(String topic, int qos) throws MqttException {
@@ -70,6 +79,7 @@ public class Mqtt3Subscriber extends PahoComponent {
                 }
             });
             super.doStart(); // sets the callback, and then subscribes
+            attempts.set(0);
         }
 
         private void reconnect() {

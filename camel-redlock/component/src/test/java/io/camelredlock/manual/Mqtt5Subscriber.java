@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.Consumer;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Processor;
@@ -24,11 +25,12 @@ public class Mqtt5Subscriber extends PahoMqtt5Component {
 
     @Override
     protected Endpoint createEndpoint(String uri, String topic, Map<String, Object> options) throws Exception {
+        AtomicInteger attempts = new AtomicInteger(); // since the last connection
         Endpoint endpoint =
                 new PahoMqtt5Endpoint(uri, topic, this, getConfiguration().copy()) {
                     @Override
                     public Consumer createConsumer(Processor steps) throws Exception {
-                        Consumer consumer = new Subscription(this, steps, createMqttConnectionOptions());
+                        Consumer consumer = new Subscription(this, steps, attempts, createMqttConnectionOptions());
                         configureConsumer(consumer);
                         return consumer;
                     }
@@ -39,11 +41,13 @@ public class Mqtt5Subscriber extends PahoMqtt5Component {
 
     private static class Subscription extends PahoMqtt5Consumer {
 
+        private final AtomicInteger attempts;
         private final MqttConnectionOptions options;
         private ScheduledExecutorService watch;
 
-        Subscription(Endpoint endpoint, Processor steps, MqttConnectionOptions options) {
+        Subscription(Endpoint endpoint, Processor steps, AtomicInteger attempts, MqttConnectionOptions options) {
             super(endpoint, steps);
+            this.attempts = attempts;
             this.options = options;
             options.setAutomaticReconnect(false); // Paho would also reconnect on a follower
         }
@@ -57,6 +61,10 @@ public class Mqtt5Subscriber extends PahoMqtt5Component {
 
         private void subscribeAnew() throws Exception {
             var settings = getEndpoint().getConfiguration();
+            if (settings.getServerURIs() != null) { // one at a time, or Paho would go on after the time-out
+                String[] brokers = settings.getServerURIs().split(",", -1);
+                options.setServerURIs(new String[] {brokers[attempts.getAndIncrement() % brokers.length]});
+            }
             setClient(new MqttClient(settings.getBrokerUrl(), settings.getClientId(), new MemoryPersistence()) {
                 @Override
                 public IMqttToken subscribe(String topic, int qos) throws MqttException {
@@ -71,6 +79,7 @@ public class Mqtt5Subscriber extends PahoMqtt5Component {
                 }
             });
             super.doStart(); // sets the callback, and then subscribes
+            attempts.set(0);
         }
 
         private void reconnect() {

@@ -10,11 +10,14 @@ import io.camelredlock.component.fixture.Mosquitto;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TwoMembers;
 import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.testkit.FreePorts;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,8 +111,7 @@ final class MqttFaultsIT extends TwoMembers {
                 Socket attempt = silent.accept()) {
             assertThat(attempt.getInputStream().read()).as("CONNECT").isEqualTo(0x10);
             leave();
-            attempt.setSoTimeout((int) PATIENCE.toMillis());
-            attempt.getInputStream().readAllBytes(); // ends when the member has given up the attempt
+            awaitEndOf(attempt);
         }
         broker.start();
 
@@ -128,6 +130,56 @@ final class MqttFaultsIT extends TwoMembers {
         broker.start();
 
         awaitSubscription("after the start");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNewLeaderGetsItsBacklogFromTheSecondBrokerIfTheFirstHostIsDown(MqttSample sample) throws Exception {
+        begin(sample);
+        leave();
+        publishBacklog();
+
+        try (ServerSocket down = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            fillQueueOf(down);
+            startWithFirstBrokerAt(down.getLocalPort(), b, sample);
+
+            awaitBacklog();
+            assertThatTwoClientsHaveConnected();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void itPassesASilentFirstBrokerAtEachConnectionAndHangsUpOnIt(MqttSample sample) throws Exception {
+        broker = new Mosquitto(folder);
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            startWithFirstBrokerAt(silent.getLocalPort(), a, sample);
+            awaitHangUpAt(silent);
+            awaitSubscription("at the start");
+
+            broker.restart();
+
+            awaitHangUpAt(silent);
+            awaitSubscription("after the restart");
+            assertThatTwoClientsHaveConnected();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLeaderThatLeftBetweenTwoBrokersLeavesNoClientAtTheSecond(MqttSample sample) throws Exception {
+        broker = new Mosquitto(folder);
+        int first = FreePorts.next();
+        startWithFirstBrokerAt(first, a, sample);
+        awaitSubscription("behind a broker that refuses");
+
+        try (ServerSocket silent = new ServerSocket(first, 0, InetAddress.getLoopbackAddress());
+                Socket attempt = restartBrokerAndAcceptAt(silent)) {
+            leave();
+            awaitEndOf(attempt);
+        }
+
+        assertThatOnlyTheNextLeaderConnects(sample);
     }
 
     @Test
@@ -184,10 +236,47 @@ final class MqttFaultsIT extends TwoMembers {
     }
 
     private void start(TestMember member, MqttSample sample) throws Exception {
+        equip(member, sample).start();
+    }
+
+    private void startWithFirstBrokerAt(int port, TestMember member, MqttSample sample) throws Exception {
+        sample.useBrokers(equip(member, sample), "tcp://127.0.0.1:" + port + "," + broker.url());
+        member.start();
+    }
+
+    private TestMember equip(TestMember member, MqttSample sample) throws Exception {
         member.context.getRegistry().bind("check", (Processor) exchange -> check.process(exchange));
         member.context.getRegistry().bind("store", (Processor)
                 exchange -> stored.add(exchange.getMessage().getBody(String.class)));
-        sample.addTo(member, broker).start();
+        return sample.addTo(member, broker);
+    }
+
+    /** A port whose queue of connections is full answers as little as a host that is down. */
+    private static void fillQueueOf(ServerSocket server) throws IOException {
+        while (true) {
+            try (Socket client = new Socket()) {
+                client.connect(server.getLocalSocketAddress(), 1_000);
+            } catch (SocketTimeoutException full) {
+                return;
+            }
+        }
+    }
+
+    private Socket restartBrokerAndAcceptAt(ServerSocket silent) throws IOException {
+        broker.restart();
+        return silent.accept();
+    }
+
+    private static void awaitHangUpAt(ServerSocket silent) throws IOException {
+        silent.setSoTimeout((int) PATIENCE.toMillis());
+        try (Socket attempt = silent.accept()) {
+            awaitEndOf(attempt);
+        }
+    }
+
+    private static void awaitEndOf(Socket attempt) throws IOException {
+        attempt.setSoTimeout((int) PATIENCE.toMillis());
+        attempt.getInputStream().readAllBytes();
     }
 
     private String routeOfA() {
@@ -201,10 +290,14 @@ final class MqttFaultsIT extends TwoMembers {
                 .until(() -> a.peek("meters").getLeader().isEmpty());
     }
 
-    /** An earlier leader would have tried again within these seconds. */
     private void assertThatOnlyTheNextLeaderConnects(MqttSample sample) throws Exception {
         start(b, sample);
         awaitSubscription("at the next leader");
+        assertThatTwoClientsHaveConnected();
+    }
+
+    /** A client that was left behind would have tried again within these seconds. */
+    private void assertThatTwoClientsHaveConnected() {
         await().during(Duration.ofSeconds(6))
                 .atMost(PATIENCE)
                 .failFast(() -> assertThat(log().lines())
