@@ -227,6 +227,7 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
         private boolean fails() {
             try {
                 delegate.ifPresent(MasterDelegate::startForgottenSteps);
+                QuartzStart.awaitFor(master.getEndpoint());
                 run.run();
             } finally {
                 task = MasterStartTask.takeFromRegistry(context, MasterConsumerStarter.this);
