@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import io.camelredlock.component.internal.options.ContextProperties;
 import io.camelredlock.component.internal.options.Durations;
 import java.time.Duration;
 import java.util.Collections;
@@ -78,8 +79,7 @@ public final class GracefulStop {
     static GracefulStop prepare(CamelContext context) {
         GracefulStop stop = of(context);
         // Read the setting now, because a stopping context may no longer resolve it.
-        stop.springTimeout = context.getPropertiesComponent()
-                .resolveProperty(SPRING_TIMEOUT)
+        stop.springTimeout = ContextProperties.find(context, SPRING_TIMEOUT)
                 .filter(text -> !text.isBlank())
                 .map(text -> Durations.parse(SPRING_TIMEOUT, text));
         stop.spentNanos.set(0);

@@ -108,8 +108,9 @@ public final class PropertiesAndEnvironment {
 
     /** Whether the service is enabled. It looks the property up by name, because Camel cannot list Spring's properties. */
     private boolean isEnabled(@Nullable Object listed) {
-        String text = context.resolvePropertyPlaceholders(
-                listed == null ? "{{" + PREFIX + "enabled:true}}" : listed.toString());
+        String text = listed == null
+                ? ContextProperties.resolve(context, PREFIX + "enabled", "true")
+                : context.resolvePropertyPlaceholders(listed.toString());
         return text != null && !text.isBlank() && OptionValues.flag(PREFIX + "enabled", text);
     }
 

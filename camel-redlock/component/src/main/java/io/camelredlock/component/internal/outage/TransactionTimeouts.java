@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.OptionalLibraries;
+import io.camelredlock.component.internal.options.ContextProperties;
 import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.core.Ticker;
@@ -65,8 +66,7 @@ final class TransactionTimeouts {
     }
 
     private static HoldBackLimit ofJta(CamelContext context) {
-        Duration timeout = context.getPropertiesComponent()
-                .resolveProperty(STATED)
+        Duration timeout = ContextProperties.find(context, STATED)
                 .map(text -> Durations.parse(STATED, text))
                 .orElse(OF_JTA);
         return HoldBackLimit.within(
