@@ -4,18 +4,10 @@ package io.camelredlock.core.internal.acquire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Answer;
-import io.camelredlock.core.Environment;
-import io.camelredlock.core.NodeLists;
-import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.config.Quorum;
-import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.time.Timers;
-import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -28,14 +20,7 @@ class RetryPlanTest {
     private final RetryPlan plan = subscribedPlan();
 
     private static RetryPlan subscribedPlan() {
-        ModelCluster cluster = new ModelCluster(3);
-        ClientClock clock = new ClientClock(cluster.time(), 1);
-        Environment environment = new Environment(clock, clock, Runnable::run, new Random(1), () -> {});
-        NodeLists lists = NodeLists.of(cluster.member("a").links());
-        RedlockOptions options = RedlockOptions.defaults();
-        Timers timers = new Timers(environment);
-        NodeTrust trust = new NodeTrust(lists, options, clock);
-        RetryPlan plan = new RetryPlan(new NodeGroup(lists, options, trust, timers, environment));
+        RetryPlan plan = new RetryPlan(ModelNodeGroup.of(new ModelCluster(3)));
         IntStream.range(0, 3).forEach(plan::afterWatching);
         plan.attemptStarted();
         return plan;
