@@ -671,7 +671,6 @@
       <id>release</id>
       <properties>
         <maven.deploy.skip>false</maven.deploy.skip>
-        <javadoc.show>protected</javadoc.show>
         <!-- Unreleased modules need neither. -->
         <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
         <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
@@ -687,7 +686,6 @@
               <legacyMode>true</legacyMode>
               <doclint>all,-missing</doclint>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
-              <show>${javadoc.show}</show>
               <notimestamp>true</notimestamp>
               <quiet>true</quiet>
             </configuration>

@@ -28,6 +28,7 @@
     <excludedGroups />
     <mockito.version>5.17.0</mockito.version>
     <shedlock.version>6.10.0</shedlock.version>
+    <springdoc.version>2.9.1</springdoc.version>
     <spring-retry.version>2.0.12</spring-retry.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
@@ -71,7 +72,37 @@
         <artifactId>camel-vertx-common</artifactId>
         <version>4.17.0</version>
       </dependency>
-      <!-- ShedLock must not replace the Spring of the profile. -->
+      <!-- springdoc and ShedLock must not replace the Spring of the profile. -->
+      <dependency>
+        <groupId>org.springdoc</groupId>
+        <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+        <version>${springdoc.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.springframework</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.springdoc</groupId>
+        <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
+        <version>${springdoc.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.springframework</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <groupId>net.javacrumbs.shedlock</groupId>
         <artifactId>shedlock-spring</artifactId>
@@ -533,6 +564,16 @@
           </exclusions>
         </dependency>
         <dependency>
+          <groupId>org.springdoc</groupId>
+          <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springdoc</groupId>
+          <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.micrometer</groupId>
           <artifactId>micrometer-registry-prometheus</artifactId>
           <version>${micrometer.version}</version>
@@ -677,6 +718,7 @@
         <!-- With the Jedis and the Micrometer that its BOM names. -->
         <spring-boot.version>4.1.3</spring-boot.version>
         <spring-orm.version>7.0.11</spring-orm.version>
+        <springdoc.version>3.1.0</springdoc.version>
         <jedis.version>7.4.1</jedis.version>
         <micrometer.version>1.17.3</micrometer.version>
         <kafka.version>4.3.2</kafka.version>
@@ -808,6 +850,16 @@
               <artifactId>jersey-bean-validation</artifactId>
             </exclusion>
           </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.springdoc</groupId>
+          <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springdoc</groupId>
+          <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
+          <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.micrometer</groupId>

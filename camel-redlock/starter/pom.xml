@@ -14,11 +14,10 @@
   <description>Spring Boot auto-configuration of camel-redlock</description>
 
   <properties>
-    <!-- The starter has no public types. Its Javadoc describes the auto-configurations. -->
-    <javadoc.show>package</javadoc.show>
     <!-- These tests mostly wait, and many read the log of their JVM. -->
     <it.forks>3</it.forks>
     <shedlock.version>6.10.0</shedlock.version>
+    <springdoc.version>2.9.1</springdoc.version>
     <!-- Must match the other parts of Artemis, which Spring Boot manages. -->
     <artemis.version>2.40.0</artemis.version>
   </properties>
@@ -239,6 +238,38 @@
         <exclusion>
           <groupId>org.glassfish.jersey.ext</groupId>
           <artifactId>jersey-bean-validation</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springdoc</groupId>
+      <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+      <version>${springdoc.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springdoc</groupId>
+      <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
+      <version>${springdoc.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

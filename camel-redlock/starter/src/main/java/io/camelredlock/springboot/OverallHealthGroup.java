@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ record OverallHealthGroup(Supplier<Stream<String>> summaries) implements BeanPos
     private static final Logger LOG = LoggerFactory.getLogger(OverallHealthGroup.class);
     private static final Set<Object> READINESS = Set.of("redlockReadiness", "camelReadinessState");
 
+    private record Adjusted(Object group, Object proxy) {}
+
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         // A native executable cannot define proxies at run time.
@@ -39,7 +42,19 @@ record OverallHealthGroup(Supplier<Stream<String>> summaries) implements BeanPos
                     changed.getMessage());
             return bean;
         }
-        return intercept(bean, "getPrimary", call -> withSummaries(withoutReadiness(call.proceed())));
+        // Spring Boot recognizes the primary group by identity. It lists the groups only in the health of that one.
+        AtomicReference<@Nullable Adjusted> latest = new AtomicReference<>();
+        return intercept(bean, "getPrimary", call -> {
+            Object group = Objects.requireNonNull(call.proceed());
+            return Objects.requireNonNull(latest.updateAndGet(known -> adjust(group, known)))
+                    .proxy();
+        });
+    }
+
+    private Adjusted adjust(Object group, @Nullable Adjusted known) {
+        return known != null && known.group() == group
+                ? known
+                : new Adjusted(group, withSummaries(withoutReadiness(group)));
     }
 
     /** Either name suffices, so a release may change one of them. */
@@ -68,7 +83,7 @@ record OverallHealthGroup(Supplier<Stream<String>> summaries) implements BeanPos
      * Takes our readiness indicators out of the overall health, because both fail without a quorum. Camel's overall
      * indicator still reports all other readiness checks.
      */
-    private static Object withoutReadiness(@Nullable Object group) {
+    private static Object withoutReadiness(Object group) {
         return intercept(
                 group, "isMember", call -> READINESS.contains(call.getArguments()[0]) ? false : call.proceed());
     }

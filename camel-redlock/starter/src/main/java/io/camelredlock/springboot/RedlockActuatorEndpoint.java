@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -72,6 +73,7 @@ final class RedlockActuatorEndpoint {
         };
     }
 
+    /** It takes no {@link Principal}, because springdoc would then fail to describe the whole application. */
     @WriteOperation
     public WebEndpointResponse<Map<String, Object>> act(
             @Selector String operation,
@@ -82,7 +84,7 @@ final class RedlockActuatorEndpoint {
             @Nullable String member,
             @Nullable String action,
             @Nullable String service,
-            @Nullable Principal user) {
+            @Nullable SecurityContext caller) {
         if (MvcRequest.contradictsPath(operation)) {
             return replacedOperation();
         }
@@ -92,6 +94,7 @@ final class RedlockActuatorEndpoint {
                     "Actions over HTTP are off. Protect this endpoint, then set " + RedlockEndpointProperties.PREFIX
                             + ".allow-actions=true.");
         }
+        Principal user = caller == null ? null : caller.getPrincipal();
         RedlockAdmin admin = new RedlockAdmin(context, service, user == null ? "HTTP" : "HTTP, user " + user.getName());
         return switch (operation) {
             case "free" -> done(() -> admin.free(required("name", name), required("grant", grant)));

@@ -2,6 +2,7 @@
 package io.camelredlock.springboot;
 
 import org.apache.camel.CamelContext;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -23,10 +24,10 @@ import org.springframework.context.annotation.PropertySource;
 @PropertySource("classpath:io/camelredlock/springboot/health.properties")
 final class RedlockHealthAutoConfiguration {
 
-    /** Spring Boot names the indicator {@code redlockReadiness}. */
+    /** Spring Boot names the indicator {@code redlockReadiness}. The group names it even if the application excludes Camel. */
     @Bean
     RedlockReadinessIndicator redlockReadinessHealthIndicator(
-            ApplicationAvailability availability, CamelContext context) {
-        return new RedlockReadinessIndicator(availability, context);
+            ApplicationAvailability availability, ObjectProvider<CamelContext> context) {
+        return new RedlockReadinessIndicator(availability, context.getIfAvailable());
     }
 }

@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import org.apache.camel.CamelContext;
 import org.apache.camel.health.HealthCheck;
 import org.apache.camel.spring.boot.actuate.health.readiness.CamelReadinessStateHealthIndicator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.availability.ReadinessState;
@@ -14,17 +15,18 @@ import org.springframework.boot.availability.ReadinessState;
  */
 final class RedlockReadinessIndicator extends CamelReadinessStateHealthIndicator {
 
-    private final CamelContext context;
+    private final @Nullable CamelContext context;
 
-    RedlockReadinessIndicator(ApplicationAvailability availability, CamelContext context) {
+    RedlockReadinessIndicator(ApplicationAvailability availability, @Nullable CamelContext context) {
         super(availability, context);
         this.context = context;
     }
 
     @Override
     protected AvailabilityState getState(ApplicationAvailability availability) {
-        boolean isReady = EngineHealth.checks(context)
-                .allMatch(check -> check.callReadiness().getState() == HealthCheck.State.UP);
+        boolean isReady = context == null
+                || EngineHealth.checks(context)
+                        .allMatch(check -> check.callReadiness().getState() == HealthCheck.State.UP);
         return isReady ? ReadinessState.ACCEPTING_TRAFFIC : ReadinessState.REFUSING_TRAFFIC;
     }
 }

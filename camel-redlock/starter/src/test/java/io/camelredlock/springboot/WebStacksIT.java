@@ -145,6 +145,18 @@ final class WebStacksIT {
         }
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"MVC, webflux|jersey", "WebFlux, webmvc|jersey|tomcat"})
+    void springdocDescribesTheEndpoint(String stack, String absent) throws Exception {
+        try (WebMember member = start(absent, false, "springdoc.show-actuator=true")) {
+            Reply description = member.endpoint().at("/v3/api-docs").get("");
+
+            assertThat(description.status()).as("%s: %s", stack, description).isEqualTo(200);
+            Map<String, Map<String, Object>> paths = description.json().getMap("paths");
+            assertThat(paths.get("/actuator/redlock/{operation}")).containsKeys("get", "post");
+        }
+    }
+
     private static void assertThePathAloneChooses(ActuatorClient operator) throws Exception {
         awaitActive(operator);
         Map<String, String> pause = Map.of("name", "orders", "reason", "why");

@@ -130,7 +130,9 @@ final class TwinsIT {
         if (ONLY.isEmpty()) {
             tests.add(dynamicTest(
                     "the manual lists the differences",
-                    () -> twins.checkTable(Twins.PAGE, feature -> !feature.contains("@OncePerTick"))));
+                    () -> twins.checkTable(
+                            Twins.PAGE,
+                            feature -> !feature.contains("@OncePerTick") && !feature.equals("the starter"))));
         }
         return tests;
     }

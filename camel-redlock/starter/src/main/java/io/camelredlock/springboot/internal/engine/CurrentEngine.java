@@ -13,7 +13,9 @@ public final class CurrentEngine {
     /** What an application without an engine has to set. */
     public static final String ADVICE =
             "Set camel.cluster.redlock.nodes, or set camel.cluster.redlock.enabled=true to use the Redis of spring.data.redis."
-                    + " Remove camel.cluster.redlock.enabled=false. If there are several engines or cluster services, mark one as @Primary.";
+                    + " In tests, set camel.cluster.redlock.nodes=embedded in src/test/resources/config/application.properties, and add redlock-testkit."
+                    + " Remove camel.cluster.redlock.enabled=false, and do not exclude CamelAutoConfiguration."
+                    + " If there are several engines or cluster services, mark one as @Primary.";
 
     private final BeanFactory beans;
     private volatile @Nullable Supplier<Redlock> found;

@@ -44,7 +44,7 @@ final class JobHost {
         Redlock found = current.find()
                 .orElseThrow(() -> new IllegalStateException("@OncePerTick on " + neededBy
                         + " needs one Redlock engine, or every member would run it. " + CurrentEngine.ADVICE
-                        + " Without a Redis, set nodes=embedded, or turn the job off with cron=\"-\"."));
+                        + " To turn the job off, set cron=\"-\"."));
         if (!found.equals(engine)) {
             camel = beans.getBeanProvider(CamelContext.class).getIfUnique();
             engine = found;
