@@ -10,7 +10,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /** Checks what src-docs/start/shedlock.md#what-the-starter-adds says. */
-@SpringBootTest(properties = "camel.cluster.redlock.nodes=embedded")
+@SpringBootTest
 class NoRoutesTest {
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
-@SpringBootTest(properties = "camel.cluster.redlock.nodes=embedded")
+@SpringBootTest
 class OrdersTest {
 
     @Test

@@ -10,7 +10,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.annotation.DirtiesContext;
 
-@SpringBootTest(properties = {"camel.cluster.redlock.nodes=embedded", "sales.cron=* * * * * *"})
+@SpringBootTest(properties = "sales.cron=* * * * * *")
 @ExtendWith(OutputCaptureExtension.class)
 @DirtiesContext
 class ReportTest {
