@@ -78,7 +78,9 @@ final class PagesTest {
                 .toList();
 
         assertThat(page.text()).contains("(add-the-starter.md)");
-        assertThat(snippets).map(Snippet::language).containsExactly("xml", "xml", "properties", "java", "java");
+        assertThat(snippets)
+                .map(Snippet::language)
+                .containsExactly("xml", "xml", "properties", "properties", "java", "java");
         assertThat(snippets.stream().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
     }
 
