@@ -19,11 +19,12 @@ final class ClusteredSubRouteWarning {
     static List<Risk> of(RouteOutline outline) {
         Route caller = outline.route();
         RouteOutlines outlines = RouteOutlines.of(caller.getCamelContext());
-        return outline.root().reach(any -> true).stream()
+        Risk risk = riskFor(caller);
+        return outline.root().reach(any -> outlines.hasCallsUnderPolicy()).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
                 .filter(called ->
                         !called.equals(caller) && isStoppedByPolicy(called) && RouteNamespaces.shareOne(called, caller))
-                .map(called -> riskFor(caller).about(called))
+                .map(risk::about)
                 .toList();
     }
 

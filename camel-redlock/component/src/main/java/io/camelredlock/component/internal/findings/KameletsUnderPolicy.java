@@ -7,6 +7,8 @@ import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.outline.StepSearch;
+import io.camelredlock.component.internal.outline.StepUris;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,9 @@ final class KameletsUnderPolicy {
             "begins with a Kamelet, whose source runs on every member despite the ClusteredRoutePolicy, so followers lose or repeat its items",
             "Remove the policy, and put master: into the from of the Kamelet");
 
+    private static final StepSearch CALLS =
+            StepSearch.anywhere(step -> step.targets.stream().anyMatch(StepUris::isKamelet));
+
     private KameletsUnderPolicy() {}
 
     static List<Risk> of(RouteOutline outline) {
@@ -36,7 +41,7 @@ final class KameletsUnderPolicy {
             risks.add(ON_FOLLOWERS);
         }
         RouteOutlines outlines = RouteOutlines.of(route.getCamelContext());
-        outline.root().reach(any -> true).stream()
+        outline.root().reach(step -> step.is("route") || CALLS.findsFrom(step)).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
                 .filter(called -> !called.equals(route) && isUnderPolicy(called))
                 .filter(called -> RouteNamespaces.shareOne(called, route))

@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.outline.StepSearch;
 import java.util.List;
 import java.util.Optional;
 import org.apache.camel.Exchange;
@@ -21,6 +22,7 @@ import org.apache.camel.spi.AggregationRepository;
 final class OpenGroups {
 
     private static final String DROPS = "has an aggregator in memory that completes no group at a stop. ";
+    private static final StepSearch AGGREGATORS = StepSearch.beforeDeadLetters(step -> step.is("aggregate"));
 
     private OpenGroups() {}
 
@@ -44,7 +46,7 @@ final class OpenGroups {
                 DROPS + "Its clustered caller '" + caller.getRouteId()
                         + "' counts the items as done, so a stop loses them",
                 "Move the aggregator into that caller, and set forceCompletionOnStop");
-        return outline.root().reach().stream()
+        return outline.root().reach(AGGREGATORS::findsFrom).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
                 .filter(called -> !RouteNamespaces.stopsWithLeadership(called))
                 .filter(called -> outlines.find(called)

@@ -10,6 +10,7 @@ import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepDefinitions;
+import io.camelredlock.component.internal.outline.StepSearch;
 import io.camelredlock.component.internal.outline.StepUris;
 import java.util.List;
 import java.util.Objects;
@@ -26,22 +27,18 @@ final class PlainAdoptWarning {
             "Use operation=adoptOrAcquire, and check your stored state if the header CamelRedlockAdopted is false."
                     + " Or handle HandoverRefusedException in an onException or doCatch that names it");
 
+    private static final StepSearch UNHANDLED_REFUSALS = StepSearch.of(
+            step -> step.children.stream().noneMatch(PlainAdoptWarning::handlesRefusal),
+            step -> StepUris.mayRefuse(step.context(), step));
+
     private PlainAdoptWarning() {}
 
     static Optional<Risk> of(RouteOutline outline) {
         ConsumerProfile source = ConsumerTable.profileOf(outline.route().getEndpoint());
         boolean isQueue = source.has(Trait.CAN_WAIT) || !source.losses().isEmpty();
-        return isQueue && outline.mayTakeLeases() && hasUnhandledRefusal(outline)
+        return isQueue && outline.mayTakeLeases() && UNHANDLED_REFUSALS.findsFrom(outline.root())
                 ? Optional.of(RISK)
                 : Optional.empty();
-    }
-
-    private static boolean hasUnhandledRefusal(RouteOutline outline) {
-        return outline
-                .root()
-                .reach(step -> step.children.stream().noneMatch(PlainAdoptWarning::handlesRefusal))
-                .stream()
-                .anyMatch(step -> StepUris.mayRefuse(outline.route().getCamelContext(), step));
     }
 
     /** A clause for every exception sets a good message aside with the bad ones, unless it acquires the lock itself. */
@@ -50,6 +47,6 @@ final class PlainAdoptWarning {
         return caught.contains(HandoverRefusedException.class.getName())
                 || (Stream.<Class<?>>iterate(HandoverRefusedException.class, Objects::nonNull, Class::getSuperclass)
                                 .anyMatch(type -> caught.contains(type.getName()))
-                        && clause.reaches(lock -> true));
+                        && clause.reachesLock());
     }
 }

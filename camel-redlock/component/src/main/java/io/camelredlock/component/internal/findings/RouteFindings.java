@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
@@ -44,11 +45,15 @@ public final class RouteFindings extends LifecycleStrategySupport {
             "is clustered, but its context has no Redlock cluster service, so the checks of clustered routes have not run",
             "Add that service, in a test too");
 
+    /** So many steps may the checks of callers pass between two lists. */
+    private static final int MOST_STEPS_OF_CALLERS = 300_000;
+
     private final CamelContext context;
     private final RouteOutlines outlines;
     private final Acknowledgements acknowledgements;
     private final List<Check> ofEveryRoute = new CopyOnWriteArrayList<>(Checks.OF_EVERY_ROUTE);
     private final Map<String, CheckedRoute> routes = new ConcurrentSkipListMap<>();
+    private final AtomicLong stepsOfCallers = new AtomicLong();
     private final AtomicBoolean hasChanged = new AtomicBoolean();
     private final AtomicBoolean hasWarnedOfPool = new AtomicBoolean();
     private final AtomicBoolean hasAdvised = new AtomicBoolean();
@@ -84,6 +89,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
 
     /** Outdates all results, because the context has changed. */
     public void forgetResults() {
+        outlines.forgetAnswers();
         routes.values().forEach(CheckedRoute::forgetRisks);
     }
 
@@ -103,6 +109,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
             return Optional.empty();
         }
         if (hasChanged.getAndSet(false)) {
+            stepsOfCallers.set(0);
             forgetResults();
         }
         Map<String, RouteFinding> found = new TreeMap<>();
@@ -144,18 +151,33 @@ public final class RouteFindings extends LifecycleStrategySupport {
                 checked.forgetRisks();
                 checked.risks(this::check);
                 if (outlines.find(route).filter(Checks::concernsCallers).isPresent()) {
-                    known(outlines.links().sendersTo(route)).forEach(this::checkCalls);
+                    checkCallersOf(route);
                 }
             }
         }
     }
 
-    /** Only logs. To repeat all checks of all callers for each new route would hold up the start of the next one. */
-    private void checkCalls(CheckedRoute caller) {
-        if (RouteNamespaces.stopsWithLeadership(caller.route) && context.hasService(OurClusterService.class) != null) {
-            outlines.find(caller.route)
-                    .ifPresent(outline -> Checks.OF_CLUSTERED_CALLERS.forEach(check -> run(check, outline, caller)));
+    /**
+     * Only logs. Hundreds of new routes may each have hundreds of callers, whose checks would take minutes. So once those have
+     * used up their allowance, a route gets its warning from the nearest caller, and the next {@link #list} checks the others.
+     */
+    private void checkCallersOf(Route called) {
+        if (context.hasService(OurClusterService.class) == null) {
+            return;
         }
+        Stream<CheckedRoute> callers = known(outlines.links().sendersTo(called))
+                .filter(caller -> RouteNamespaces.stopsWithLeadership(caller.route));
+        boolean isUsedUp = stepsOfCallers.get() > MOST_STEPS_OF_CALLERS;
+        if (isUsedUp) {
+            callers = callers.filter(caller -> !caller.route.equals(called))
+                    .filter(caller ->
+                            !RouteNamespaces.stopsByPolicy(called) || RouteNamespaces.shareOne(caller.route, called))
+                    .limit(1);
+        }
+        callers.forEach(caller -> outlines.find(caller.route).ifPresent(outline -> {
+            stepsOfCallers.addAndGet(isUsedUp ? 0 : outline.root().reach().size());
+            Checks.OF_CLUSTERED_CALLERS.forEach(check -> run(check, outline, caller));
+        }));
     }
 
     @Override

@@ -9,13 +9,16 @@ import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.StepSearch;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.camel.CamelContext;
 import org.apache.camel.processor.Resequencer;
 
 /** Finds the shapes of a route that defeat a lock or a leadership. Outages, ticks and keys have their own warnings. */
 final class StartWarnings {
+
+    private static final StepSearch DROPS =
+            StepSearch.anywhere(step -> !droppedBy(step).isEmpty());
 
     private StartWarnings() {}
 
@@ -35,15 +38,15 @@ final class StartWarnings {
                             "sorts its files, but a lock frees the consumer's thread, so they run at once and overtake each other",
                             "To keep the order, set synchronous=true on the consumer, or on each redlock step and RedlockPolicy"));
         }
-        outline.awaitingCompletion().stream()
-                .flatMap(step -> droppedBy(step, outline.route().getCamelContext()).stream())
+        outline.awaitingCompletion(DROPS).stream()
+                .flatMap(step -> droppedBy(step).stream())
                 .distinct()
                 .forEach(risks::add);
         PlainAdoptWarning.of(outline).ifPresent(risks::add);
         return risks;
     }
 
-    private static List<Risk> droppedBy(OutlineStep step, CamelContext context) {
+    private static List<Risk> droppedBy(OutlineStep step) {
         List<Risk> risks = new ArrayList<>();
         if (step.is("resequence")
                 && !(step.processor instanceof Resequencer batch
@@ -59,7 +62,8 @@ final class StartWarnings {
             risks.add(staysHeld(FindingId.PURGE_KEEPS_LOCK, "an exchange that a queue with purgeWhenStopping drops"));
         }
         if (step.is("split")
-                && context.getCamelContextExtension()
+                && step.context()
+                        .getCamelContextExtension()
                         .getProcessorExchangeFactory()
                         .isPooled()) {
             risks.add(staysHeld(FindingId.POOLED_SPLIT_KEEPS_LOCK, "a pooled exchange that has passed a split"));

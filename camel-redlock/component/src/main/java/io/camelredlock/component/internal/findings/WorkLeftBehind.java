@@ -8,6 +8,7 @@ import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.outline.StepSearch;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,9 @@ final class WorkLeftBehind {
             "has an onCompletion block on a thread of its own, for which no change of leader waits, so the block may fail half done",
             "Remove its parallelProcessing or executorService");
 
+    private static final StepSearch SENDS = StepSearch.anywhere(step -> step.is("setExchangePattern")
+            || step.targets.stream().anyMatch(target -> UnawaitedWork.isQueue(step.context(), target)));
+
     private WorkLeftBehind() {}
 
     static List<Risk> of(RouteOutline outline) {
@@ -46,7 +50,7 @@ final class WorkLeftBehind {
         }
         Route route = outline.route();
         boolean expectsReply = route.getEndpoint().getExchangePattern() == ExchangePattern.InOut;
-        for (OutlineStep step : outline.root().reach(WorkLeftBehind::carriesItem)) {
+        for (OutlineStep step : outline.root().reach(next -> SENDS.findsFrom(next) && carriesItem(next))) {
             if (step.definition instanceof SetExchangePatternDefinition set) {
                 expectsReply = "InOut".equals(set.getPattern());
             }

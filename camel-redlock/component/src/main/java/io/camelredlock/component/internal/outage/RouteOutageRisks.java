@@ -10,12 +10,14 @@ import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepDefinitions;
+import io.camelredlock.component.internal.outline.StepSearch;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.TakeoverPendingException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
@@ -45,53 +47,63 @@ record RouteOutageRisks(
         boolean holdsTransaction,
         List<String> holdingComponents) {
 
+    private static final Predicate<OutlineStep> ANY = step -> true;
+    private static final StepSearch AWAITED_LEASES = StepSearch.of(step -> !step.isDetached(), OutlineStep::takesLease);
+    private static final StepSearch LOCKS_IN_TRANSACTION =
+            StepSearch.of(step -> !step.is("wireTap") && !step.isDeadLetterChannel(), OutlineStep::isLock);
+    private static final StepSearch WAITS_IN_TRANSACTION = StepSearch.of(
+            LOCKS_IN_TRANSACTION.accepted(), step -> !holdersOf(step).isEmpty());
+    private static final StepSearch AROUND_LOCKS = transactionsAround(LOCKS_IN_TRANSACTION);
+    private static final StepSearch AROUND_WAITS = transactionsAround(WAITS_IN_TRANSACTION);
+    private static final StepSearch DETACHED_LOCKS = StepSearch.beforeDeadLetters(RouteOutageRisks::detachesLock);
+    private static final StepSearch HOLDERS = new StepSearch(ANY, RouteOutageRisks::holdersOf);
+    private static final SwallowingHandlers OF_LEASE = new SwallowingHandlers(LeaseLostException.class, ANY);
+    private static final SwallowingHandlers OF_TERM = new SwallowingHandlers(LeadershipLostException.class, ANY);
+    private static final List<SwallowingHandlers> OF_WAIT = List.of(
+            new SwallowingHandlers(QuorumUnreachableException.class, OutlineStep::reachesLock),
+            new SwallowingHandlers(TakeoverPendingException.class, OutlineStep::reachesLock));
+
     static RouteOutageRisks of(RouteOutline outline, ConsumerProfile source, boolean isLed) {
         Route route = outline.route();
-        List<OutlineStep> underLease = outline.underLease();
-        List<OutlineStep> steps =
-                isLed || !underLease.isEmpty() ? outline.root().reach() : List.of();
-        List<OutlineStep> locks =
-                steps.stream().filter(OutlineStep::isLock).toList(); // a dead letter has failed already
-        SwallowingHandlers catchers = new SwallowingHandlers(steps);
-        List<SwallowingHandlers.Catcher> ofLease = catchers.of(LeaseLostException.class, underLease);
-        List<SwallowingHandlers.Catcher> ofTerm = isLed ? catchers.of(LeadershipLostException.class, steps) : List.of();
-        boolean reachesConsumer = !locks.isEmpty()
-                && steps.stream().noneMatch(RouteOutageRisks::detachesLock)
-                && catchers.of(QuorumUnreachableException.class, locks).isEmpty()
-                && catchers.of(TakeoverPendingException.class, locks).isEmpty();
-        boolean failsWhilePaused = failsWhilePaused(outline, underLease);
+        OutlineStep root = outline.root();
+        boolean hasLocks = outline.mayTakeLeases() && root.reachesLock(); // a dead letter has failed already
+        boolean reachesConsumer = hasLocks
+                && OF_WAIT.stream().noneMatch(handlers -> handlers.areReachedBy(root))
+                && !DETACHED_LOCKS.findsFrom(root);
         return new RouteOutageRisks(
                 source,
-                steps.isEmpty() ? List.of() : warnings(source, isLed, failsWhilePaused, ofLease, ofTerm),
+                isLed || outline.takesLeases() ? warnings(outline, source, isLed) : List.of(),
                 reachesConsumer
                         && source.has(Trait.REDELIVERS)
                         && source.lossWhilePaused().isEmpty(),
-                isLed && ofTerm.isEmpty() && source.has(Trait.REDELIVERS),
+                isLed && !OF_TERM.areReachedBy(root) && source.has(Trait.REDELIVERS),
                 ofConsumer(route.getEndpoint()),
-                ofDelivery(source, !locks.isEmpty(), reachesConsumer),
-                transactionsAround(steps, lock -> true)
+                ofDelivery(source, hasLocks, reachesConsumer),
+                AROUND_LOCKS.firstOfEach(root, ANY).stream()
                         .map(step -> TransactionTimeouts.ofStep(step, route.getCamelContext()))
                         .reduce(HoldBackLimit.HOUR, HoldBackLimit::orShorter),
                 source.has(Trait.OPENS_DATABASE)
-                        || transactionsAround(steps, OutlineStep.Lock::holdsBack)
+                        || AROUND_WAITS.firstOfEach(root, ANY).stream()
                                 .anyMatch(step -> !TransactionTimeouts.isOfBroker(step, route)),
-                outline.locks().stream()
-                        .flatMap(step -> step.locks.stream())
-                        .filter(OutlineStep.Lock::holdsBack)
-                        .map(OutlineStep.Lock::component)
+                HOLDERS.firstOfEach(root, ANY).stream()
+                        .flatMap(step -> holdersOf(step).stream())
                         .distinct()
                         .toList());
+    }
+
+    private static List<String> holdersOf(OutlineStep step) {
+        return step.locks.stream()
+                .filter(OutlineStep.Lock::holdsBack)
+                .map(OutlineStep.Lock::component)
+                .toList();
     }
 
     /**
      * Whether an item can fail while Camel has paused its consumer. A former leader finishes such an item, but a lost
      * lease and the leadership policy fail it.
      */
-    private static boolean failsWhilePaused(RouteOutline outline, List<OutlineStep> underLease) {
-        return RouteLeadership.hasPolicy(outline.route())
-                || (!underLease.isEmpty()
-                        && outline.root().reach(step -> !step.isDetached()).stream()
-                                .anyMatch(OutlineStep::takesLease));
+    private static boolean failsWhilePaused(RouteOutline outline) {
+        return RouteLeadership.hasPolicy(outline.route()) || AWAITED_LEASES.findsFrom(outline.root());
     }
 
     /** Whether an exchange below the step may wait for a lock and fail without its consumer learning of it. */
@@ -99,15 +111,16 @@ record RouteOutageRisks(
         boolean hasStrategy = step.definition instanceof AggregationStrategyAwareDefinition<?> parts
                 && (parts.getAggregationStrategyBean() != null || parts.getAggregationStrategyRef() != null);
         return (hasStrategy || step.is("wireTap", "aggregate", "resequence", "onCompletion", "circuitBreaker"))
-                && step.reaches(lock -> true);
+                && step.reachesLock();
     }
 
-    private static Stream<OutlineStep> transactionsAround(List<OutlineStep> steps, Predicate<OutlineStep.Lock> lock) {
-        return steps.stream()
-                .filter(step -> StepDefinitions.isTransaction(step.definition, step.bean))
-                .filter(step -> step.reach(inner -> !inner.is("wireTap") && !inner.isDeadLetterChannel()).stream()
-                        .flatMap(inner -> inner.locks.stream())
-                        .anyMatch(lock));
+    /** The bean of a transaction decides its time-out and its manager, so one step with each bean is enough. */
+    private static StepSearch transactionsAround(StepSearch locks) {
+        return new StepSearch(
+                step -> !step.isDeadLetterChannel(),
+                step -> StepDefinitions.isTransaction(step.definition, step.bean) && locks.findsFrom(step)
+                        ? List.of(Optional.ofNullable(step.bean))
+                        : List.of());
     }
 
     private static HoldBackLimit ofConsumer(Endpoint from) {
@@ -168,12 +181,10 @@ record RouteOutageRisks(
         return returnsToNextLeader || !holdingComponents.isEmpty();
     }
 
-    private static List<Risk> warnings(
-            ConsumerProfile source,
-            boolean isLed,
-            boolean failsWhilePaused,
-            List<SwallowingHandlers.Catcher> ofLease,
-            List<SwallowingHandlers.Catcher> ofTerm) {
+    private static List<Risk> warnings(RouteOutline outline, ConsumerProfile source, boolean isLed) {
+        List<SwallowingHandlers.Catcher> ofLease =
+                outline.takesLeases() ? OF_LEASE.of(outline.root(), outline.reachesLease()) : List.of();
+        List<SwallowingHandlers.Catcher> ofTerm = isLed ? OF_TERM.of(outline.root(), ANY) : List.of();
         if (source.has(Trait.IN_MEMORY)) {
             String cure = "Consume from a broker, such as jms: with transacted=true";
             if (!isLed) { // camel-master stops the error handlers too
@@ -187,7 +198,7 @@ record RouteOutageRisks(
         }
         Stream<Risk> ofHandlers = SwallowingHandlers.risksOf(Stream.concat(ofLease.stream(), ofTerm.stream()));
         Stream<Risk> ofConsumer = Stream.concat(
-                source.losses().stream(), source.lossWhilePaused().filter(loss -> failsWhilePaused).stream());
+                source.losses().stream(), source.lossWhilePaused().filter(loss -> failsWhilePaused(outline)).stream());
         return Stream.concat(ofConsumer, ofHandlers).distinct().toList();
     }
 }

@@ -4,19 +4,33 @@ package io.camelredlock.component.internal.outage;
 import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.StepDefinitions;
-import java.util.Collections;
+import io.camelredlock.component.internal.outline.StepSearch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.model.CatchDefinition;
 import org.apache.camel.model.OnExceptionDefinition;
 
-/** Finds the error handlers of a route that would hide the failures of an outage from its consumer. */
-record SwallowingHandlers(List<OutlineStep> steps) {
+/** Finds the error handlers of a route that would hide one failure from its consumer. Declare it as a constant. */
+final class SwallowingHandlers {
+
+    private final List<String> types;
+    private final StepSearch owners;
+
+    /** {@code isExposed} says whether the failure can occur below a route or a doTry, whoever calls that. */
+    SwallowingHandlers(Class<?> failure, Predicate<OutlineStep> isExposed) {
+        this.types = typesOf(failure).toList();
+        this.owners = new StepSearch(
+                step -> !step.isDeadLetterChannel(),
+                step -> ownedBy(step)
+                        .filter(found -> isExposed.test(step))
+                        .map(found -> List.of(Map.entry(found.kind, found.type)))
+                        .orElse(List.of()));
+    }
 
     /**
      * A handler that ends a failure.
@@ -42,25 +56,26 @@ record SwallowingHandlers(List<OutlineStep> steps) {
         return risks.values().stream();
     }
 
-    /**
-     * Returns the handlers that end this failure.
-     *
-     * @param exposed the steps that can fail with it
-     */
-    List<Catcher> of(Class<?> failure, List<OutlineStep> exposed) {
-        Set<OutlineStep> failing = Set.copyOf(exposed);
-        return steps.stream()
-                .filter(step -> step.is("route", "doTry"))
-                .flatMap(step -> (step.is("route") ? ofRoute(step, failure) : ofTry(step, failure))
-                        .filter(found -> !Collections.disjoint(failing, step.reach())).stream())
+    boolean areReachedBy(OutlineStep route) {
+        return owners.findsFrom(route);
+    }
+
+    /** Returns the first handler of each kind and type that the route reaches, among those whose owner counts. */
+    List<Catcher> of(OutlineStep route, Predicate<OutlineStep> counts) {
+        return owners.firstOfEach(route, counts).stream()
+                .flatMap(step -> ownedBy(step).stream())
                 .toList();
     }
 
+    private Optional<Catcher> ownedBy(OutlineStep step) {
+        return step.is("route") ? ofRoute(step) : step.is("doTry") ? ofTry(step) : Optional.empty();
+    }
+
     /** Finds the doCatch that hides the failure. As in Camel, the first clause that fits gets it. */
-    private static Optional<Catcher> ofTry(OutlineStep block, Class<?> failure) {
+    private Optional<Catcher> ofTry(OutlineStep block) {
         for (OutlineStep step : block.children) {
             if (step.definition instanceof CatchDefinition clause && clause.getOnWhen() == null) {
-                Optional<String> type = typesOf(failure)
+                Optional<String> type = types.stream()
                         .filter(StepDefinitions.caughtBy(clause)::contains)
                         .findFirst();
                 if (type.isPresent()) {
@@ -75,11 +90,11 @@ record SwallowingHandlers(List<OutlineStep> steps) {
      * Finds the onException or error handler that hides the failure. As in Camel, the clause with the nearest type gets
      * it. One without steps leaves it to the dead letter channel.
      */
-    private static Optional<Catcher> ofRoute(OutlineStep route, Class<?> failure) {
+    private Optional<Catcher> ofRoute(OutlineStep route) {
         Optional<Catcher> deadLetters = route.children.stream().anyMatch(OutlineStep::isDeadLetterChannel)
                 ? Optional.of(new Catcher(HandlerKind.DEAD_LETTER, Throwable.class.getName(), route))
                 : Optional.empty();
-        for (String type : typesOf(failure).toList()) {
+        for (String type : types) {
             for (OutlineStep step : route.children) {
                 if (step.definition instanceof OnExceptionDefinition clause
                         && clause.getOnWhen() == null

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.camel.CamelContext;
 
 /**
  * Follows the leases of an exchange through its route and the routes that it calls. Confined to one thread.
@@ -17,6 +18,10 @@ import org.apache.camel.CamelContext;
  * each other begin with the same leases. A part of a split works under the leases of its parent, but only its own end with it.
  * The copy of a {@code wireTap} or an aggregate begins without any. Where the text of a route does not show that a lease has
  * ended, it counts as held, so that the start rather warns once too often.
+ *
+ * <p>Hundreds of locking routes that call each other can pile their leases up in so many ways that the start would take minutes.
+ * So each analysis has an allowance for such piles and for very deep calls. If that runs out, a rough analysis replaces it, which
+ * enters a route at most three times. For that one, a called route releases no lock of its caller, and returns with its own.
  */
 final class LeaseFlowAnalysis {
 
@@ -25,6 +30,17 @@ final class LeaseFlowAnalysis {
 
     /** Routes that call each other can combine their leases in more ways than a start has time to follow. */
     private static final int MOST_EXACT_CALLS = 16;
+
+    /** The allowance of all routes of a context together, in leases that are carried past a step. It is worth some seconds. */
+    private static final int ALLOWANCE = 10_000_000;
+
+    /** So many leases are no pile. */
+    private static final int FEW_LEASES = 4;
+
+    /** Finds the leases with which a called route may return. */
+    private static final StepSearch LASTING_LEASES = StepSearch.of(
+            step -> !step.isDeadLetterChannel() && !step.isDetached() && (!step.hasOwnParts() || step.is("enrich")),
+            step -> step.takesLease() && !step.is("policy"));
 
     /** Blocks whose steps always run, one after the other. */
     private static final String[] SEQUENCES = {
@@ -48,11 +64,15 @@ final class LeaseFlowAnalysis {
         }
 
         State or(State other) {
-            return with(other.leases.stream());
+            return leases.containsAll(other.leases) ? this : with(other.leases.stream());
         }
 
         State without(OutlineStep taker) {
             return having(leases.stream().filter(held -> !held.taker.equals(taker)));
+        }
+
+        boolean needsCompletion() {
+            return !leases.isEmpty() && leases.stream().anyMatch(Held::needsCompletion);
         }
 
         State ofPart() {
@@ -72,18 +92,36 @@ final class LeaseFlowAnalysis {
         static final Entries NONE = new Entries(0, State.NONE);
     }
 
-    private final CamelContext context;
+    private final OutlineStep root;
+    private final boolean isRough;
+    private final Deque<Call> postponed = new ArrayDeque<>();
     private final Set<OutlineStep> underLease = new LinkedHashSet<>();
     private final Set<OutlineStep> awaitingCompletion = new LinkedHashSet<>();
     private final Map<Call, State> calls = new HashMap<>();
     private final Map<OutlineStep, Entries> entries = new HashMap<>();
     private final List<Held> taken = new ArrayList<>();
     private int depth;
+    private long allowance;
+
+    LeaseFlowAnalysis(OutlineStep root, boolean hasKeyOfFile, boolean isRough) {
+        this.root = root;
+        this.isRough = isRough;
+        this.allowance = isRough ? Long.MAX_VALUE : ALLOWANCE / Math.max(1, root.surroundings.routeCount());
+        call(root, hasKeyOfFile ? unnamedLease(true) : State.NONE);
+        for (Call next = postponed.poll(); next != null; next = postponed.poll()) {
+            visit(next.route, next.before);
+        }
+    }
 
     /** {@code hasKeyOfFile} says whether the consumer takes a key before the route begins. */
-    LeaseFlowAnalysis(CamelContext context, OutlineStep root, boolean hasKeyOfFile) {
-        this.context = context;
-        call(root, hasKeyOfFile ? new State(Set.of(new Held(root, true))) : State.NONE);
+    static LeaseFlowAnalysis of(OutlineStep root, boolean hasKeyOfFile) {
+        LeaseFlowAnalysis exact = new LeaseFlowAnalysis(root, hasKeyOfFile, false);
+        return exact.allowance >= 0 ? exact : new LeaseFlowAnalysis(root, hasKeyOfFile, true);
+    }
+
+    /** No step can release this lease. */
+    private State unnamedLease(boolean needsCompletion) {
+        return new State(Set.of(new Held(root, needsCompletion)));
     }
 
     /** The steps that take a lease or run under one. */
@@ -97,7 +135,9 @@ final class LeaseFlowAnalysis {
     }
 
     private State visit(OutlineStep step, State before) {
-        if (step.isDeadLetterChannel()) {
+        if (allowance < 0) {
+            return State.NONE;
+        } else if (step.isDeadLetterChannel()) {
             beside(step, State.NONE); // its exchange has failed already
             return before;
         }
@@ -128,10 +168,11 @@ final class LeaseFlowAnalysis {
     }
 
     private void note(OutlineStep step, State before) {
+        allowance -= Math.max(0, before.leases.size() - FEW_LEASES);
         if (step.takesLease() || !before.leases.isEmpty()) {
             underLease.add(step);
         }
-        if (before.leases.stream().anyMatch(Held::needsCompletion)) {
+        if (before.needsCompletion()) {
             awaitingCompletion.add(step);
         }
     }
@@ -150,8 +191,11 @@ final class LeaseFlowAnalysis {
      * look the same here, and so one of them counts as held.
      */
     private State release(OutlineStep step, State before) {
+        if (before.leases.isEmpty() || step.targets.isEmpty()) {
+            return before;
+        }
         return step.targets.stream()
-                .filter(target -> StepUris.endsLock(context, target))
+                .filter(target -> StepUris.endsLock(step.context(), target))
                 .flatMap(target -> before.leases.stream()
                         .map(Held::taker)
                         .filter(taker ->
@@ -166,10 +210,8 @@ final class LeaseFlowAnalysis {
             return callAll(step, before);
         } else if (step.is("doTry")) {
             return tryBlock(step, before);
-        }
-        List<List<OutlineStep>> branches = step.branches();
-        if (!branches.isEmpty()) {
-            return branches.stream().map(branch -> sequence(branch, before)).reduce(State.NONE, State::or);
+        } else if (!step.branches.isEmpty()) {
+            return State.having(step.branches.stream().flatMap(branch -> sequence(branch, before).leases.stream()));
         }
         State after = sequence(step.children, callAll(step, before));
         if (step.is("loop") && !before.leases.containsAll(after.leases)) {
@@ -207,15 +249,30 @@ final class LeaseFlowAnalysis {
     }
 
     private State callAll(OutlineStep step, State before) {
-        return step.called().stream()
-                .map(route -> call(route, before))
-                .reduce(State::or)
-                .map(after -> step.targets.size() == 1 ? after : before.or(after))
-                .orElse(before);
+        State after = null;
+        for (OutlineStep route : step.called()) {
+            State returned = call(route, before);
+            after = after == null ? returned : after.or(returned);
+        }
+        return after == null ? before : step.targets.size() == 1 ? after : before.or(after);
+    }
+
+    /** The result needs no visit of the route, so that can wait, and neither a circle nor a long chain deepens the stack. */
+    private State callRoughly(OutlineStep route, State before) {
+        Call call = new Call(route, before.leases.isEmpty() ? before : unnamedLease(before.needsCompletion()));
+        if (calls.putIfAbsent(call, before) == null) {
+            postponed.add(call);
+        }
+        State lasting = LASTING_LEASES.findsFrom(route) ? unnamedLease(true) : State.NONE;
+        taken.addAll(lasting.leases);
+        return before.or(lasting);
     }
 
     /** After many different calls, a route begins with the leases of all its callers. Those only grow, so the calls end. */
     private State call(OutlineStep route, State before) {
+        if (isRough) {
+            return callRoughly(route, before);
+        }
         State known = calls.get(new Call(route, before));
         if (known != null) {
             return known;
@@ -238,6 +295,9 @@ final class LeaseFlowAnalysis {
             after = visit(route, before);
         } else {
             for (OutlineStep step : route.reach()) {
+                if (--allowance < 0) {
+                    break;
+                }
                 note(step, after);
                 after = take(step, after);
             }

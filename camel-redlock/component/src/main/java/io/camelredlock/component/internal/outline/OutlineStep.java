@@ -7,10 +7,12 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Processor;
 import org.apache.camel.model.ChoiceDefinition;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** A step of a route, or the route itself, with its placeholders and beans resolved. Immutable. */
 public final class OutlineStep {
 
+    private static final StepSearch LOCKS = StepSearch.beforeDeadLetters(OutlineStep::isLock);
+
     /**
      * How a step or policy acquires a lock or a permit.
      *
@@ -35,6 +39,20 @@ public final class OutlineStep {
 
     /** Where a step sends. The endpoint is null unless Camel has bound the step to one. */
     public record Target(String uri, @Nullable Endpoint endpoint) {}
+
+    /** What all steps of one context share. */
+    interface Surroundings {
+
+        CamelContext context();
+
+        int routeCount();
+
+        /** Returns a view of the routes that a send to the target calls, which follows their changes. */
+        Supplier<List<OutlineStep>> routesAt(Target target);
+
+        /** Returns what the search has found out about the present routes. */
+        Map<OutlineStep, Set<?>> answersOf(StepSearch search);
+    }
 
     public final ProcessorDefinition<?> definition;
 
@@ -47,7 +65,12 @@ public final class OutlineStep {
     public final List<Target> targets;
     public final List<Lock> locks;
     public final List<OutlineStep> children;
-    private final Function<Target, List<OutlineStep>> routesAt;
+    final Surroundings surroundings;
+
+    /** The ways through this step, of which an exchange takes one. Empty if its steps follow each other. */
+    final List<List<OutlineStep>> branches;
+
+    private final List<Supplier<List<OutlineStep>>> calls;
 
     OutlineStep(
             ProcessorDefinition<?> definition,
@@ -56,14 +79,20 @@ public final class OutlineStep {
             List<Target> targets,
             List<Lock> locks,
             List<OutlineStep> children,
-            Function<Target, List<OutlineStep>> routesAt) {
+            Surroundings surroundings) {
         this.definition = definition;
         this.processor = processor;
         this.bean = bean;
         this.targets = targets;
         this.locks = locks;
         this.children = children;
-        this.routesAt = routesAt;
+        this.surroundings = surroundings;
+        this.branches = findBranches();
+        this.calls = targets.stream().map(surroundings::routesAt).toList();
+    }
+
+    public CamelContext context() {
+        return surroundings.context();
     }
 
     /** Whether the step is of one of these kinds, named as in XML and YAML. */
@@ -85,7 +114,7 @@ public final class OutlineStep {
      * the main path.
      */
     public boolean isDeadLetterChannel() {
-        return is("to") && bean instanceof DeadLetterChannelDefinition;
+        return bean instanceof DeadLetterChannelDefinition && is("to");
     }
 
     /** Whether the lease of this step ends with the steps inside it, and not with the exchange. */
@@ -131,16 +160,15 @@ public final class OutlineStep {
         return definition.getParent() instanceof LoadBalanceDefinition;
     }
 
-    /** Returns the ways through this step, of which an exchange takes one. Empty if its steps follow each other. */
-    List<List<OutlineStep>> branches() {
+    private List<List<OutlineStep>> findBranches() {
         if (definition instanceof ChoiceDefinition choice) { // its outputs are the steps of all its clauses
-            List<List<OutlineStep>> branches = new ArrayList<>();
-            choice.getWhenClauses().forEach(clause -> branches.add(childrenAmong(clause.getOutputs())));
-            branches.add(
+            List<List<OutlineStep>> ways = new ArrayList<>();
+            choice.getWhenClauses().forEach(clause -> ways.add(childrenAmong(clause.getOutputs())));
+            ways.add(
                     choice.getOtherwise() == null
                             ? List.of()
                             : childrenAmong(choice.getOtherwise().getOutputs()));
-            return branches;
+            return ways;
         }
         return is("loadBalance") || (is("multicast") && hasOwnParts())
                 ? children.stream().map(List::of).toList()
@@ -155,9 +183,21 @@ public final class OutlineStep {
 
     /** Returns the routes that this step calls. */
     List<OutlineStep> called() {
-        return targets.stream()
-                .flatMap(target -> routesAt.apply(target).stream())
-                .toList();
+        return switch (calls.size()) { // Every walk asks every step, so the usual cases copy nothing.
+            case 0 -> List.of();
+            case 1 -> calls.get(0).get();
+            default -> calls.stream().flatMap(call -> call.get().stream()).toList();
+        };
+    }
+
+    /** Returns the routes that this step calls, and then the steps directly inside it. */
+    List<OutlineStep> next() {
+        if (calls.isEmpty()) {
+            return children;
+        }
+        return children.isEmpty()
+                ? called()
+                : Stream.concat(called().stream(), children.stream()).toList();
     }
 
     /**
@@ -178,8 +218,8 @@ public final class OutlineStep {
         return Stream.concat(Stream.of(this), children.stream().flatMap(OutlineStep::nested));
     }
 
-    public boolean reaches(Predicate<Lock> lock) {
-        return reach().stream().flatMap(step -> step.locks.stream()).anyMatch(lock);
+    public boolean reachesLock() {
+        return LOCKS.findsFrom(this);
     }
 
     /** Returns what an exchange can reach from here until a dead letter channel takes it. */
@@ -196,11 +236,12 @@ public final class OutlineStep {
         Deque<OutlineStep> ahead = new ArrayDeque<>(List.of(this));
         while (!ahead.isEmpty()) {
             OutlineStep step = ahead.pop();
-            if (accepted.test(step) && found.add(step)) {
-                Deque<OutlineStep> next = new ArrayDeque<>();
-                step.targets.forEach(target -> next.addAll(routesAt.apply(target)));
-                next.addAll(step.children);
-                next.descendingIterator().forEachRemaining(ahead::push);
+            if (!found.contains(step) && accepted.test(step)) {
+                found.add(step);
+                List<OutlineStep> next = step.next();
+                for (int i = next.size() - 1; i >= 0; i--) {
+                    ahead.push(next.get(i));
+                }
             }
         }
         return List.copyOf(found);

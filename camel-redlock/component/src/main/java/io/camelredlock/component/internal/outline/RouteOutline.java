@@ -2,9 +2,16 @@
 package io.camelredlock.component.internal.outline;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.Route;
+import org.apache.camel.util.function.Suppliers;
 
 /**
  * A route and its steps. Every finding is a function of this.
@@ -14,16 +21,18 @@ import org.apache.camel.Route;
  */
 public record RouteOutline(Route route, OutlineStep root, boolean mayTakeLeases) {
 
+    private static final StepSearch LEASES = StepSearch.anywhere(OutlineStep::takesLease);
+    private static final StepSearch OWN_LEASES = StepSearch.beforeDeadLetters(OutlineStep::takesLease);
+
     /** Returns the steps that take a lock or a permit, also those of called routes and of copies of the exchange. */
     public List<OutlineStep> locks() {
-        return mayTakeLeases
-                ? root.reach(step -> true).stream().filter(OutlineStep::isLock).toList()
-                : List.of();
+        return root.reach(LEASES::findsFrom).stream()
+                .filter(OutlineStep::isLock)
+                .toList();
     }
 
-    private boolean takesLeases() {
-        return hasKeyOfFile()
-                || (mayTakeLeases && root.reach(step -> true).stream().anyMatch(OutlineStep::takesLease));
+    public boolean takesLeases() {
+        return hasKeyOfFile() || (mayTakeLeases && LEASES.findsFrom(root));
     }
 
     /**
@@ -34,13 +43,26 @@ public record RouteOutline(Route route, OutlineStep root, boolean mayTakeLeases)
         return takesLeases() ? flow().underLease() : List.of();
     }
 
-    /** Returns the steps at which an exchange may have a lease that stays held unless Camel completes that exchange. */
-    public List<OutlineStep> awaitingCompletion() {
-        return takesLeases() ? flow().awaitingCompletion() : List.of();
+    /**
+     * Returns the steps at which an exchange may have a lease that stays held unless Camel completes that exchange. It spares
+     * itself that work, and returns none, unless the search finds a step for which it matters.
+     */
+    public List<OutlineStep> awaitingCompletion(StepSearch search) {
+        return (mayTakeLeases || hasKeyOfFile()) && search.findsFrom(root) && takesLeases()
+                ? flow().awaitingCompletion()
+                : List.of();
+    }
+
+    /** Returns a test of whether a step reaches one {@link #underLease}. It follows the leases only if it must, and then once. */
+    public Predicate<OutlineStep> reachesLease() {
+        Supplier<StepSearch> leased =
+                Suppliers.memorize(() -> StepSearch.beforeDeadLetters(new HashSet<>(underLease())::contains));
+        Map<OutlineStep, Set<?>> answers = new HashMap<>();
+        return step -> OWN_LEASES.findsFrom(step) || leased.get().findsFrom(step, answers);
     }
 
     private LeaseFlowAnalysis flow() {
-        return new LeaseFlowAnalysis(route.getCamelContext(), root, hasKeyOfFile());
+        return LeaseFlowAnalysis.of(root, hasKeyOfFile());
     }
 
     private boolean hasKeyOfFile() {

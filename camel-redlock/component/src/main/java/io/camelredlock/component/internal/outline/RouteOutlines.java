@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outline;
 
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ExtendedCamelContext;
 import org.apache.camel.Route;
@@ -44,6 +46,10 @@ public final class RouteOutlines extends LifecycleStrategySupport {
     private final AtomicBoolean followsModel = new AtomicBoolean();
     private final RouteLinks links = new RouteLinks();
     private volatile boolean hasLeases;
+    private volatile boolean hasCallsUnderPolicy;
+
+    /** Replaced as a whole, so that a search which began before a change cannot store its outdated answers. */
+    private volatile Map<StepSearch, Map<OutlineStep, Set<?>>> answers = new ConcurrentHashMap<>();
 
     private RouteOutlines(CamelContext context) {
         this.context = context;
@@ -92,6 +98,11 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 .map(root -> new RouteOutline(route, root, hasLeases));
     }
 
+    /** False if no route that a step can call has a ClusteredRoutePolicy. */
+    public boolean hasCallsUnderPolicy() {
+        return hasCallsUnderPolicy;
+    }
+
     public RouteLinks links() {
         return links;
     }
@@ -103,10 +114,34 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 : Optional.empty();
     }
 
-    private List<OutlineStep> routesAt(OutlineStep.Target target) {
-        return byAddress.getOrDefault(StepUris.addressOf(context, target), Set.of()).stream()
-                .flatMap(entry -> Stream.ofNullable(entry.root))
-                .toList();
+    /** Outdates the answers of each {@link StepSearch}, because the context has changed. */
+    public void forgetAnswers() {
+        answers = new ConcurrentHashMap<>();
+    }
+
+    /** A running context completes its drafts one by one, and all searches would otherwise begin anew for each. */
+    private boolean isAlike(@Nullable OutlineStep draft, OutlineStep route) {
+        return draft != null
+                && route.nested().flatMap(step -> step.targets.stream()).noneMatch(StepUris::isKamelet)
+                && answers.keySet().stream()
+                        .allMatch(search -> search.shareOf(draft).equals(search.shareOf(route)));
+    }
+
+    /** Forgets the answers about a route that has been replaced or removed. */
+    private void retire(@Nullable OutlineStep route, boolean concernsCallers) {
+        if (concernsCallers) {
+            forgetAnswers();
+        } else if (route != null) {
+            route.nested().forEach(step -> answers.values().forEach(known -> known.remove(step)));
+        }
+    }
+
+    private List<OutlineStep> rootsAt(String address) {
+        List<OutlineStep> roots = new ArrayList<>(1);
+        for (KnownRoute entry : byAddress.getOrDefault(address, Set.of())) {
+            Optional.ofNullable(entry.root).ifPresent(roots::add);
+        }
+        return roots;
     }
 
     private KnownRoute entryOf(RouteDefinition definition) {
@@ -158,11 +193,38 @@ public final class RouteOutlines extends LifecycleStrategySupport {
         removed.forEach(route -> Optional.ofNullable(byRoute.get(route)).ifPresent(KnownRoute::forget));
     }
 
+    private final class AllRoutes implements OutlineStep.Surroundings {
+
+        @Override
+        public CamelContext context() {
+            return context;
+        }
+
+        @Override
+        public int routeCount() {
+            return byDefinition.size();
+        }
+
+        @Override
+        public Supplier<List<OutlineStep>> routesAt(OutlineStep.Target target) {
+            if (StepUris.isKamelet(target)) {
+                return () -> rootsAt(StepUris.addressOf(context, target));
+            }
+            String address = StepUris.addressOf(context, target);
+            return address.isEmpty() ? List::of : () -> rootsAt(address);
+        }
+
+        @Override
+        public Map<OutlineStep, Set<?>> answersOf(StepSearch search) {
+            return answers.computeIfAbsent(search, first -> new ConcurrentHashMap<>());
+        }
+    }
+
     /** One route, from its definition to its removal. */
     private final class KnownRoute {
 
         private final RouteDefinition definition;
-        private final RouteReader reader = new RouteReader(context, RouteOutlines.this::routesAt);
+        private final RouteReader reader = new RouteReader(new AllRoutes());
         private volatile @Nullable Route route;
         private volatile @Nullable OutlineStep root;
         private volatile String address = "";
@@ -178,6 +240,9 @@ public final class RouteOutlines extends LifecycleStrategySupport {
             }
             Route created = route;
             boolean hasSteps = created != null && created.getProcessor() != null;
+            OutlineStep draft = root;
+            String drafted = address;
+            boolean concernsCallers = true;
             try {
                 OutlineStep read = reader.read(definition, hasSteps ? created : null);
                 root = read;
@@ -188,12 +253,17 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                 }
                 if (created != null && hasSteps) {
                     links.add(created, read);
+                    if (!address.isEmpty() && RouteNamespaces.stopsByPolicy(created)) {
+                        hasCallsUnderPolicy = true;
+                    }
                 }
+                concernsCallers = !address.equals(drafted) || (!address.isEmpty() && !isAlike(draft, read));
             } catch (RuntimeException | LinkageError unreadable) {
                 if (hasSteps) { // Camel itself reports what is wrong with a definition
                     LOG.warn(UNREADABLE, definition.getId(), unreadable);
                 }
             }
+            retire(draft, concernsCallers);
             isComplete = hasSteps;
         }
 
@@ -214,7 +284,9 @@ public final class RouteOutlines extends LifecycleStrategySupport {
             byDefinition.remove(definition);
             Optional.ofNullable(route).ifPresent(byRoute::remove);
             Optional.ofNullable(route).ifPresent(links::remove);
+            boolean concernsCallers = !address.isEmpty();
             moveTo("");
+            retire(root, concernsCallers);
         }
     }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
@@ -50,13 +49,13 @@ import org.jspecify.annotations.Nullable;
 final class RouteReader {
 
     private final CamelContext context;
-    private final Function<OutlineStep.Target, List<OutlineStep>> routesAt;
+    private final OutlineStep.Surroundings surroundings;
     private final Map<String, String> resolved = new ConcurrentHashMap<>();
     private final Map<ProcessorDefinition<?>, Object> beans = new ConcurrentHashMap<>();
 
-    RouteReader(CamelContext context, Function<OutlineStep.Target, List<OutlineStep>> routesAt) {
-        this.context = context;
-        this.routesAt = routesAt;
+    RouteReader(OutlineStep.Surroundings surroundings) {
+        this.context = surroundings.context();
+        this.surroundings = surroundings;
     }
 
     /** Reads the outline of a route definition. {@code route} is null unless Camel has created its processors. */
@@ -75,9 +74,9 @@ final class RouteReader {
         if (inForce instanceof DeadLetterChannelDefinition channel) {
             List<OutlineStep.Target> targets =
                     List.of(new OutlineStep.Target(resolve(channel.getDeadLetterUri()), null));
-            steps.add(new OutlineStep(new ToDefinition(), null, channel, targets, List.of(), List.of(), routesAt));
+            steps.add(new OutlineStep(new ToDefinition(), null, channel, targets, List.of(), List.of(), surroundings));
         }
-        return new OutlineStep(definition, null, null, List.of(), List.of(), List.copyOf(steps), routesAt);
+        return new OutlineStep(definition, null, null, List.of(), List.of(), List.copyOf(steps), surroundings);
     }
 
     HiddenRouteOptions flagsOf(RouteDefinition definition, OutlineStep root) {
@@ -133,7 +132,7 @@ final class RouteReader {
                             .flatMap(target -> StepUris.lockOf(context, target).stream())
                             .toList();
             children.add(new OutlineStep(
-                    step, processor, bean, targets, locks, childrenOf(step, byId, isCreated), routesAt));
+                    step, processor, bean, targets, locks, childrenOf(step, byId, isCreated), surroundings));
         }
         return List.copyOf(children);
     }

@@ -33,6 +33,12 @@ public final class StepUris {
         return isDirect ? UnsafeUriCharactersEncoder.encode(base) : "";
     }
 
+    /** The route behind such a target may be unknown until Camel has created its endpoint. */
+    public static boolean isKamelet(OutlineStep.Target target) {
+        Endpoint endpoint = target.endpoint();
+        return endpoint == null ? target.uri().startsWith("kamelet:") : EndpointInspector.isOf(endpoint, "kamelet");
+    }
+
     /**
      * Returns how the step takes a lock, if it does. If the route computes the options, the step counts as a lock, so
      * that the start warns rather than stays silent.

@@ -5,10 +5,8 @@ import static io.camelredlock.component.fixture.OneLockContext.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.fixture.WithoutRedis;
-import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
@@ -70,9 +68,9 @@ final class SwallowingHandlersTest extends WithoutRedis {
     }
 
     private void assertAgreesWithCamel(RouteOutline outline) {
-        List<OutlineStep> steps = outline.root().reach();
         Exchange sent = context.createProducerTemplate().send("direct:in", exchange -> {});
 
-        assertThat(new SwallowingHandlers(steps).of(IOException.class, steps)).hasSize(sent.isFailed() ? 0 : 1);
+        assertThat(new SwallowingHandlers(IOException.class, any -> true).of(outline.root(), any -> true))
+                .hasSize(sent.isFailed() ? 0 : 1);
     }
 }

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Works out once what lies in the {@link OutlineStep#reach reach} of a step, however many routes call it. Thread-safe.
+ *
+ * <p>A search gives labels to the steps that it wants, and its answer for a step is all labels in that one's reach. The context
+ * keeps the answers until a called route changes. So declare a search as a constant, use few different labels, and let both
+ * functions depend only on the step and on other searches.
+ *
+ * @param accepted the steps that the search may pass
+ */
+public record StepSearch(Predicate<OutlineStep> accepted, Function<OutlineStep, Collection<?>> labels) {
+
+    /** Returns a search that gives all wanted steps the same label. */
+    public static StepSearch of(Predicate<OutlineStep> accepted, Predicate<OutlineStep> wanted) {
+        return new StepSearch(accepted, step -> wanted.test(step) ? List.of(true) : List.of());
+    }
+
+    public static StepSearch anywhere(Predicate<OutlineStep> wanted) {
+        return of(any -> true, wanted);
+    }
+
+    public static StepSearch beforeDeadLetters(Predicate<OutlineStep> wanted) {
+        return of(step -> !step.isDeadLetterChannel(), wanted);
+    }
+
+    public boolean findsFrom(OutlineStep first) {
+        return findsFrom(first, first.surroundings.answersOf(this));
+    }
+
+    /** The same for a search that is no constant, and whose caller therefore keeps the answers. */
+    boolean findsFrom(OutlineStep first, Map<OutlineStep, Set<?>> answers) {
+        return !answerFor(first, answers).isEmpty();
+    }
+
+    /** Returns the first step with each label among those that count, in the order of their text. */
+    public List<OutlineStep> firstOfEach(OutlineStep first, Predicate<OutlineStep> counts) {
+        Map<OutlineStep, Set<?>> answers = first.surroundings.answersOf(this);
+        Set<Object> seen = new HashSet<>();
+        List<OutlineStep> found = new ArrayList<>();
+        first.reach(step -> {
+            boolean leadsToMore = !seen.containsAll(answerFor(step, answers));
+            if (leadsToMore && !seen.containsAll(labels.apply(step)) && counts.test(step)) {
+                seen.addAll(labels.apply(step));
+                found.add(step);
+            }
+            return leadsToMore;
+        });
+        return found;
+    }
+
+    /** Returns what one route adds to the answers of its callers: its own labels, and the routes that it calls. */
+    Set<Object> shareOf(OutlineStep route) {
+        Set<Object> share = new HashSet<>();
+        for (OutlineStep step : route.reach(own -> (own.equals(route) || !own.is("route")) && accepted.test(own))) {
+            share.addAll(labels.apply(step));
+            share.addAll(step.called());
+        }
+        return share;
+    }
+
+    /** Passes the labels backwards, because in a circle no step can wait for the answers of those after it. */
+    private Set<?> answerFor(OutlineStep first, Map<OutlineStep, Set<?>> answers) {
+        Set<?> known = answers.get(first);
+        if (known != null) {
+            return known;
+        }
+        Map<OutlineStep, Set<Object>> found = new HashMap<>();
+        Map<OutlineStep, List<OutlineStep>> earlier = new HashMap<>();
+        Deque<Map.Entry<OutlineStep, Collection<?>>> news = new ArrayDeque<>();
+        first.reach(step -> {
+                    Set<?> answer = accepted.test(step) ? answers.get(step) : Set.of();
+                    news.add(Map.entry(step, answer == null ? labels.apply(step) : answer));
+                    return answer == null;
+                })
+                .forEach(step -> step.next()
+                        .forEach(next -> earlier.computeIfAbsent(next, none -> new ArrayList<>(1))
+                                .add(step)));
+        for (var next = news.poll(); next != null; next = news.poll()) {
+            Collection<?> more = next.getValue();
+            if (found.computeIfAbsent(next.getKey(), none -> new HashSet<>()).addAll(more)) {
+                earlier.getOrDefault(next.getKey(), List.of()).forEach(step -> news.add(Map.entry(step, more)));
+            }
+        }
+        found.forEach((step, all) -> answers.put(step, Set.of(all.toArray())));
+        return found.getOrDefault(first, Set.of());
+    }
+}

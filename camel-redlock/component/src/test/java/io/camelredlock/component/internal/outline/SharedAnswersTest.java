@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.fixture.WithoutRedis;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.camel.Route;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares the short cuts of the checks with the long way, on seeded random graphs of routes. */
+@Tag("thorough")
+final class SharedAnswersTest extends WithoutRedis {
+
+    private static final int ROUTES = 10;
+    private static final StepSearch LOCKS = new StepSearch(step -> !step.isDetached(), step -> step.locks);
+
+    /** A draft has no endpoints, so these answers change whenever Camel creates a route. */
+    private static final StepSearch ENDPOINTS =
+            new StepSearch(any -> true, step -> step.endpoints().toList());
+
+    static IntStream seeds() {
+        int first = 1_000 * Integer.getInteger("test.seed", 1);
+        return IntStream.range(first, first + (Boolean.getBoolean("redlock.long") ? 100 : 10));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aSearchAgreesWithAWalkWhileRoutesComeAndGo(int seed) throws Exception {
+        StepSearch search = seed % 2 == 0 ? LOCKS : ENDPOINTS;
+        Random random = new Random(seed);
+        RouteOutlines.of(context);
+        context.addLifecycleStrategy(new LifecycleStrategySupport() {
+            @Override
+            public void onRoutesAdd(Collection<Route> added) {
+                assertAgreesWithWalk(search);
+            }
+        });
+
+        add(random, 0, ROUTES);
+        for (int i = 0; i < ROUTES; i += 2) {
+            assertThat(context.removeRoute("route" + i)).isTrue();
+            assertAgreesWithWalk(search);
+            add(random, i, i + 1);
+            assertAgreesWithWalk(search);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theRoughAnalysisOverlooksNoLease(int seed) throws Exception {
+        add(new Random(seed), 0, ROUTES);
+
+        assertThat(roots()).hasSize(ROUTES).allSatisfy(root -> {
+            LeaseFlowAnalysis exact = new LeaseFlowAnalysis(root, false, false);
+            LeaseFlowAnalysis rough = new LeaseFlowAnalysis(root, false, true);
+            assertThat(exact.underLease()).isSubsetOf(rough.underLease());
+            assertThat(exact.awaitingCompletion()).isSubsetOf(rough.awaitingCompletion());
+        });
+    }
+
+    private void assertAgreesWithWalk(StepSearch search) {
+        for (OutlineStep root : roots()) {
+            Set<Object> seen = new HashSet<>();
+            List<OutlineStep> firsts = new ArrayList<>();
+            for (OutlineStep step : root.reach(search.accepted())) {
+                if (seen.addAll(search.labels().apply(step))) {
+                    firsts.add(step);
+                }
+            }
+            assertThat(search.firstOfEach(root, any -> true)).isEqualTo(firsts);
+            assertThat(search.findsFrom(root)).isEqualTo(!firsts.isEmpty());
+        }
+    }
+
+    private List<OutlineStep> roots() {
+        return context.getRoutes().stream()
+                .flatMap(route -> RouteOutlines.of(context).find(route).stream())
+                .map(RouteOutline::root)
+                .toList();
+    }
+
+    private void add(Random random, int first, int end) throws Exception {
+        context.setAutoStartup(false);
+        context.start();
+        RouteBuilder.addRoutes(context, r -> {
+            for (int i = first; i < end; i++) {
+                new RandomRoutes(r, random, ROUTES)
+                        .fill(r.from("direct:" + i).routeId("route" + i).autoStartup(false));
+            }
+        });
+    }
+}
