@@ -47,6 +47,7 @@ public final class Benchmarks {
             "MessageCost",
             "SplitCost",
             "StepCost",
+            "StartCost",
             "HotKey");
     private static final Duration LONGEST = Duration.ofHours(1);
 

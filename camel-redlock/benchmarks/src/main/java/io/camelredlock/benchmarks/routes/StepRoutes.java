@@ -2,8 +2,6 @@
 package io.camelredlock.benchmarks.routes;
 
 import com.sun.management.ThreadMXBean;
-import io.camelredlock.benchmarks.clients.ClientProcess;
-import io.camelredlock.component.RedlockClusterService;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -15,14 +13,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.cluster.CamelClusterService;
-import org.apache.camel.component.file.cluster.FileLockClusterService;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.model.SplitDefinition;
 
 /**
  * A JVM whose timer routes split a list, and set a header for each line, once or several times. It reads one order a line, and answers
- * each with a number. Under the name {@link ClientProcess#PLAIN_CAMEL}, it elects with Camel's file lock.
+ * each with a number.
  */
 public final class StepRoutes {
 
@@ -42,11 +38,7 @@ public final class StepRoutes {
     private StepRoutes() {}
 
     public static void main(String[] arguments) throws Exception {
-        // Camel's threads would keep a failed JVM alive, and the benchmark would wait for its reply.
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
-            failure.printStackTrace();
-            System.exit(1);
-        });
+        ComparedCamel.exitOnFailure();
         StepRoutes routes = new StepRoutes();
         Scanner orders = new Scanner(System.in, StandardCharsets.UTF_8);
         routes.start(arguments[0], orders.nextLine());
@@ -58,24 +50,8 @@ public final class StepRoutes {
     }
 
     private void start(String name, String address) throws Exception {
-        boolean isPlain = name.equals(ClientProcess.PLAIN_CAMEL);
-        if (isPlain != (context.getComponent("redlock", true, false) == null)) {
-            throw new IllegalStateException("the class path of " + name + " is wrong");
-        }
-        context.addService(isPlain ? fileLock(address) : redlock(address));
+        ComparedCamel.addClusterService(context, name, address);
         context.start();
-    }
-
-    private static CamelClusterService fileLock(String folder) {
-        FileLockClusterService files = new FileLockClusterService();
-        files.setRoot(folder);
-        return files;
-    }
-
-    private static CamelClusterService redlock(String nodes) {
-        RedlockClusterService redlock = new RedlockClusterService();
-        redlock.setNodes(nodes);
-        return redlock;
     }
 
     /** Lets one exchange through the route "URI STEPS", and returns the CPU time of its thread. */
