@@ -57,7 +57,8 @@ final class ClusteredRouteWarnings {
 
     private static Optional<Risk> ofOldTicks(RouteOutline outline) {
         Route route = outline.route();
-        if (RouteNamespaces.isMaster(route)
+        boolean isMaster = RouteNamespaces.isMaster(route);
+        if ((isMaster && !Boolean.FALSE.equals(EndpointInspector.option(route.getEndpoint(), "deleteJob")))
                 || !Quartz.makesUpTicks(route)
                 || outline.root().reach().stream()
                         .flatMap(step -> step.targets.stream())
@@ -66,9 +67,11 @@ final class ClusteredRouteWarnings {
         }
         return Optional.of(new Risk(
                 FindingId.QUARTZ_OLD_TICKS,
-                "begins with Quartz and has a ClusteredRoutePolicy, so it makes up old ticks when this member becomes the leader:"
+                "begins with Quartz and has " + (isMaster ? "deleteJob=false behind master:" : "a ClusteredRoutePolicy")
+                        + ", so it makes up old ticks when this member becomes the leader:"
                         + " those of a pause, and those that another member has already run",
-                "Remove the policy, and " + TICK_STEP));
+                (isMaster ? "Remove deleteJob=false. Or remove master:, and " : "Remove the policy, and ")
+                        + TICK_STEP));
     }
 
     /** Empty unless the policy is one of Camel's, and is set up to suspend its route. */

@@ -22,6 +22,9 @@ import org.apache.camel.spi.AggregationRepository;
 final class OpenGroups {
 
     private static final String DROPS = "has an aggregator in memory that completes no group at a stop. ";
+    private static final String STILL_LOST =
+            ". A crash or a lost lease still loses the open groups, unless the aggregator"
+                    + " has a persistent repository that all members share";
     private static final StepSearch AGGREGATORS = StepSearch.beforeDeadLetters(step -> step.is("aggregate"));
 
     private OpenGroups() {}
@@ -33,7 +36,7 @@ final class OpenGroups {
                         FindingId.OPEN_GROUPS,
                         DROPS
                                 + "A stop, a pause or a change of leader loses its open groups, although their source counts the items as done",
-                        "Set forceCompletionOnStop on the aggregator"))
+                        "Set forceCompletionOnStop on the aggregator" + STILL_LOST))
                 : Optional.empty();
     }
 
@@ -45,7 +48,7 @@ final class OpenGroups {
                 FindingId.CALLED_OPEN_GROUPS,
                 DROPS + "Its clustered caller '" + caller.getRouteId()
                         + "' counts the items as done, so a stop loses them",
-                "Move the aggregator into that caller, and set forceCompletionOnStop");
+                "Move the aggregator into that caller, and set forceCompletionOnStop" + STILL_LOST);
         return outline.root().reach(AGGREGATORS::findsFrom).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
                 .filter(called -> !RouteNamespaces.stopsWithLeadership(called))

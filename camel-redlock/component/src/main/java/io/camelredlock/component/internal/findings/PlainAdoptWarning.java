@@ -25,7 +25,8 @@ final class PlainAdoptWarning {
             "can lose messages: operation=adopt refuses a message that has waited longer"
                     + " than handoverTtl, is delivered again, or has met a restart or fail-over of Redis",
             "Use operation=adoptOrAcquire, and check your stored state if the header CamelRedlockAdopted is false."
-                    + " Or handle HandoverRefusedException in an onException or doCatch that names it");
+                    + " Or handle " + HandoverRefusedException.class.getName()
+                    + " in an onException or doCatch that names it");
 
     private static final StepSearch UNHANDLED_REFUSALS = StepSearch.of(
             step -> step.children.stream().noneMatch(PlainAdoptWarning::handlesRefusal),

@@ -80,7 +80,7 @@ final class StartWarnings {
                 id,
                 "takes a lock, permit or key that may stay held after its work, because Camel never completes "
                         + exchange,
-                "Take it after that step, or use RedlockPolicy");
+                "Take it after that step, or use an io.camelredlock.component.RedlockPolicy");
     }
 
     /**

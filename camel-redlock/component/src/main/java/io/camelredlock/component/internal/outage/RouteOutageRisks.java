@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
@@ -47,7 +46,6 @@ record RouteOutageRisks(
         boolean holdsTransaction,
         List<String> holdingComponents) {
 
-    private static final Predicate<OutlineStep> ANY = step -> true;
     private static final StepSearch AWAITED_LEASES = StepSearch.of(step -> !step.isDetached(), OutlineStep::takesLease);
     private static final StepSearch LOCKS_IN_TRANSACTION =
             StepSearch.of(step -> !step.is("wireTap") && !step.isDeadLetterChannel(), OutlineStep::isLock);
@@ -56,9 +54,10 @@ record RouteOutageRisks(
     private static final StepSearch AROUND_LOCKS = transactionsAround(LOCKS_IN_TRANSACTION);
     private static final StepSearch AROUND_WAITS = transactionsAround(WAITS_IN_TRANSACTION);
     private static final StepSearch DETACHED_LOCKS = StepSearch.beforeDeadLetters(RouteOutageRisks::detachesLock);
-    private static final StepSearch HOLDERS = new StepSearch(ANY, RouteOutageRisks::holdersOf);
-    private static final SwallowingHandlers OF_LEASE = new SwallowingHandlers(LeaseLostException.class, ANY);
-    private static final SwallowingHandlers OF_TERM = new SwallowingHandlers(LeadershipLostException.class, ANY);
+    private static final StepSearch HOLDERS = new StepSearch(any -> true, RouteOutageRisks::holdersOf);
+    private static final SwallowingHandlers OF_LEASE = new SwallowingHandlers(LeaseLostException.class, any -> true);
+    private static final SwallowingHandlers OF_TERM =
+            new SwallowingHandlers(LeadershipLostException.class, any -> true);
     private static final List<SwallowingHandlers> OF_WAIT = List.of(
             new SwallowingHandlers(QuorumUnreachableException.class, OutlineStep::reachesLock),
             new SwallowingHandlers(TakeoverPendingException.class, OutlineStep::reachesLock));
@@ -79,13 +78,13 @@ record RouteOutageRisks(
                 isLed && !OF_TERM.areReachedBy(root) && source.has(Trait.REDELIVERS),
                 ofConsumer(route.getEndpoint()),
                 ofDelivery(source, hasLocks, reachesConsumer),
-                AROUND_LOCKS.firstOfEach(root, ANY).stream()
+                AROUND_LOCKS.firstOfEach(root, any -> true).stream()
                         .map(step -> TransactionTimeouts.ofStep(step, route.getCamelContext()))
                         .reduce(HoldBackLimit.HOUR, HoldBackLimit::orShorter),
                 source.has(Trait.OPENS_DATABASE)
-                        || AROUND_WAITS.firstOfEach(root, ANY).stream()
+                        || AROUND_WAITS.firstOfEach(root, any -> true).stream()
                                 .anyMatch(step -> !TransactionTimeouts.isOfBroker(step, route)),
-                HOLDERS.firstOfEach(root, ANY).stream()
+                HOLDERS.firstOfEach(root, any -> true).stream()
                         .flatMap(step -> holdersOf(step).stream())
                         .distinct()
                         .toList());
@@ -184,12 +183,12 @@ record RouteOutageRisks(
     private static List<Risk> warnings(RouteOutline outline, ConsumerProfile source, boolean isLed) {
         List<SwallowingHandlers.Catcher> ofLease =
                 outline.takesLeases() ? OF_LEASE.of(outline.root(), outline.reachesLease()) : List.of();
-        List<SwallowingHandlers.Catcher> ofTerm = isLed ? OF_TERM.of(outline.root(), ANY) : List.of();
+        List<SwallowingHandlers.Catcher> ofTerm = isLed ? OF_TERM.of(outline.root(), any -> true) : List.of();
         if (source.has(Trait.IN_MEMORY)) {
-            String cure = "Consume from a broker, such as jms: with transacted=true";
+            String cure = "Consume from a broker, such as jms: with acknowledgementModeName=CLIENT_ACKNOWLEDGE";
             if (!isLed) { // camel-master stops the error handlers too
                 cure +=
-                        ", or let onException(RedlockException.class).handled(true) send it again with a ProducerTemplate."
+                        ", or let onException(io.camelredlock.core.RedlockException.class).handled(true) send it again with a ProducerTemplate."
                                 + " In a split with stopOnException, that handler drops the remaining parts, so use the broker there";
             }
             return !isLed && ofLease.stream().anyMatch(SwallowingHandlers.Catcher::isMeant)

@@ -99,36 +99,14 @@ final class SwallowingHandlers {
                 if (step.definition instanceof OnExceptionDefinition clause
                         && clause.getOnWhen() == null
                         && clause.getExceptions().contains(type)) {
-                    return ends(clause, deadLetters.isPresent())
+                    return StepDefinitions.mayHandle(clause, deadLetters.isPresent())
+                                    || StepDefinitions.mayContinue(clause)
                             ? unlessFailsAgain(step, new Catcher(HandlerKind.ON_EXCEPTION, type, route))
                             : deadLetters.filter(channel -> step.children.isEmpty());
                 }
             }
         }
         return deadLetters;
-    }
-
-    private static boolean ends(OnExceptionDefinition clause, boolean byDefault) {
-        Object handled =
-                clause.getHandled() != null ? clause.getHandled().getExpressionType() : clause.getHandledPolicy();
-        Object continued =
-                clause.getContinued() != null ? clause.getContinued().getExpressionType() : clause.getContinuedPolicy();
-        return (handled == null ? byDefault : mayHold(handled)) || (continued != null && mayHold(continued));
-    }
-
-    /**
-     * Whether the predicate can be true. It cannot be evaluated without an exchange, so only Camel's own forms of a
-     * constant false are ruled out.
-     */
-    private static boolean mayHold(Object predicate) {
-        // On Camel 4.18 this predicate shows its value only as text. Camel 4.22 keeps a constant in the model instead.
-        Object never = new OnExceptionDefinition().handled(false).getHandledPolicy();
-        return !(never != null
-                        && never.getClass().isInstance(predicate)
-                        && never.toString().equals(predicate.toString()))
-                && StepDefinitions.textOf(predicate)
-                        .filter(text -> text.strip().equalsIgnoreCase("false"))
-                        .isEmpty();
     }
 
     private static Optional<Catcher> unlessFailsAgain(OutlineStep clause, Catcher catcher) {

@@ -68,6 +68,35 @@ public final class StepDefinitions {
         return step instanceof TransactedDefinition || bean instanceof TransactedPolicy;
     }
 
+    /** Whether the clause can mark a failure as handled. {@code byDefault} is the answer for one that does not say. */
+    public static boolean mayHandle(OnExceptionDefinition clause, boolean byDefault) {
+        Object handled =
+                clause.getHandled() != null ? clause.getHandled().getExpressionType() : clause.getHandledPolicy();
+        return handled == null ? byDefault : mayHold(handled);
+    }
+
+    /** Whether the clause can let the route go on after a failure. */
+    public static boolean mayContinue(OnExceptionDefinition clause) {
+        Object continued =
+                clause.getContinued() != null ? clause.getContinued().getExpressionType() : clause.getContinuedPolicy();
+        return continued != null && mayHold(continued);
+    }
+
+    /**
+     * Whether the predicate can be true. It cannot be evaluated without an exchange, so only Camel's own forms of a
+     * constant false are ruled out.
+     */
+    private static boolean mayHold(Object predicate) {
+        // On Camel 4.18 this predicate shows its value only as text. Camel 4.22 keeps a constant in the model instead.
+        Object never = new OnExceptionDefinition().handled(false).getHandledPolicy();
+        return !(never != null
+                        && never.getClass().isInstance(predicate)
+                        && never.toString().equals(predicate.toString()))
+                && textOf(predicate)
+                        .filter(text -> text.strip().equalsIgnoreCase("false"))
+                        .isEmpty();
+    }
+
     public static boolean beginsHandler(NamedNode step) {
         return step.getParent() instanceof OnExceptionDefinition handler
                 && handler.getOutputs().indexOf(step) == 0;
