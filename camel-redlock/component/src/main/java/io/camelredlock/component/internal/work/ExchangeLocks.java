@@ -186,6 +186,9 @@ public final class ExchangeLocks extends OrderedCompletion
         SEEN.set(exchange, levels);
         exchange.getExchangeExtension().addOnCompletion(own.first); // Camel runs the later one first.
         exchange.getExchangeExtension().addOnCompletion(own);
+        if (!own.endsWithRoute) {
+            LateCopyWarning.watch(exchange, own.acquirer, own.held);
+        }
         return own;
     }
 

@@ -111,7 +111,7 @@ final class LockSender {
     }
 
     /** The lineage knows no original that had nothing to do with locks. Camel's own copies keep its id, or name it. */
-    private boolean isCodesCopy(Exchange sender) {
+    boolean isCodesCopy(Exchange sender) {
         UnitOfWork own = unit;
         if (own == null || !lineage.origins().isEmpty()) {
             return lineage.isCodesCopy();

@@ -130,6 +130,17 @@ public final class RouteShapeWarnings {
         }
     }
 
+    static void copyOutlastsOriginal(Route route) {
+        if (isFirst(route, "lateCopy")) {
+            LOG.warn(
+                    "Route '{}' has locked in a copy from Exchange.copy(), whose original has ended first. Such a lock ends"
+                            + " in mid-work, so that another member can enter, or it is not released. Send the copy with"
+                            + " wireTap, or make it with ExchangeHelper.createCorrelatedCopy(exchange, false). This warning"
+                            + " appears once for each route",
+                    route.getRouteId());
+        }
+    }
+
     static void locksPileUp(@Nullable Route route, int rounds) {
         if (route != null && isFirst(route, "rounds")) {
             LOG.warn(

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import io.camelredlock.component.internal.camel.PrivateFields;
+import io.camelredlock.component.internal.transaction.OrderedCompletion;
+import java.util.List;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.impl.engine.DefaultUnitOfWork;
+import org.apache.camel.spi.SynchronizationRouteAware;
+import org.apache.camel.spi.UnitOfWork;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns if a copy from {@code Exchange.copy()} outlasts its original with a lock. Such a copy runs in the unit of work of the
+ * original, whose end releases the lock in mid-work, or has passed and never releases it. Thread-safe.
+ *
+ * <p>Camel still tells the completions of an ended unit when an exchange leaves a route. That proves a late copy, even if the work
+ * was its last step, and costs the steps nothing.
+ */
+final class LateCopyWarning extends OrderedCompletion implements SynchronizationRouteAware {
+
+    private final String copyId;
+    private final LockSet held;
+    private volatile List<ExchangeLock> heldAtEnd = List.of();
+
+    private LateCopyWarning(String copyId, LockSet held) {
+        super(FIRST);
+        this.copyId = copyId;
+        this.held = held;
+    }
+
+    /** Call this before the first lock of an exchange, unless its locks end with its route. */
+    static void watch(Exchange exchange, LockSender acquirer, LockSet held) {
+        if (exchange.getUnitOfWork() instanceof DefaultUnitOfWork && acquirer.isCodesCopy(exchange)) {
+            exchange.getExchangeExtension().addOnCompletion(new LateCopyWarning(exchange.getExchangeId(), held));
+        }
+    }
+
+    @Override
+    public void onDone(Exchange original) {
+        heldAtEnd = openLocks();
+    }
+
+    @Override
+    public SynchronizationRouteAware getRouteSynchronization() {
+        return this;
+    }
+
+    @Override
+    public void onBeforeRoute(Route route, Exchange exchange) {}
+
+    @Override
+    public void onAfterRoute(Route route, Exchange exchange) {
+        if (copyId.equals(exchange.getExchangeId())
+                && (heldAtEnd.stream().anyMatch(ExchangeLock::isEnded) || leavesLockBehind(exchange.getUnitOfWork()))) {
+            heldAtEnd = List.of();
+            RouteShapeWarnings.copyOutlastsOriginal(route);
+        }
+    }
+
+    /** A calling route may still release the lock. Camel takes an ended unit from its exchange. */
+    private boolean leavesLockBehind(@Nullable UnitOfWork unit) {
+        return unit instanceof DefaultUnitOfWork
+                && unit.routeStackLevel() <= 1
+                && PrivateFields.read(unit, "exchange", Exchange.class) instanceof Exchange original
+                && !unit.equals(original.getUnitOfWork())
+                && !openLocks().isEmpty();
+    }
+
+    private List<ExchangeLock> openLocks() {
+        return held.all().stream()
+                .filter(lock -> !lock.isManual() && !lock.isEnded())
+                .toList();
+    }
+}
