@@ -119,6 +119,7 @@ public final class PrivateFields {
             case "namespace" ->
                 "every namespace waits for the routes of all ClusteredRoutePolicies before it is released";
             case "exchange" -> "a lock that a copy of an exchange has sent to a queue may stay held until maxHold";
+            case "processStrategy" -> "a late leader may delete a file that another leader has moved";
             case "transactionActive" -> "a lock that is kept until a commit also waits for the afterCommit callbacks";
             case "futures", "loggedInWarning" ->
                 "health and resignWhenFailing may overlook a polling consumer that fails";

@@ -13,7 +13,11 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
+import org.apache.camel.Route;
+import org.apache.camel.model.RecipientListDefinition;
+import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
 import org.apache.camel.support.ExchangeHelper;
+import org.apache.camel.util.ObjectHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  *
  * <p>A step that fails after the term also counts as refused. camel-master interrupts the steps of a former leader, and
- * an error handler could not tell the result from bad input.
+ * an error handler could not tell the result from bad input. {@link StoppedStepCheck} adds the failures between the steps.
+ * Once a part is refused, its item fails after its present step, whatever a strategy has made of the failure.
  */
 public final class EndedTermCheck {
 
@@ -37,6 +42,8 @@ public final class EndedTermCheck {
     private final boolean isCollected;
     private final boolean isOfHandler;
     private final boolean beginsHandler;
+    private final boolean hasRecipients;
+    private final boolean hidesSends;
 
     /** {@code path} has the short names of the step and of those around it, from the inside out. */
     public EndedTermCheck(CamelContext context, NamedNode step, List<String> path) {
@@ -51,6 +58,18 @@ public final class EndedTermCheck {
         isCollected = COLLECTING.contains(parent);
         isOfHandler = !Collections.disjoint(path, HANDLERS);
         beginsHandler = StepDefinitions.beginsHandler(step);
+        hasRecipients = step instanceof RecipientListDefinition;
+        hidesSends = hidesSends(step);
+    }
+
+    /**
+     * Whether the step can succeed although a send was cut short. Its sends are no steps, so nothing checks them. A stopped slip or
+     * router skips its remaining endpoints, and a strategy may drop a failure.
+     */
+    private static boolean hidesSends(NamedNode step) {
+        return step instanceof RecipientListDefinition<?> list
+                ? list.getAggregationStrategyBean() != null || list.getAggregationStrategy() != null
+                : Set.of("routingSlip", "dynamicRouter").contains(step.getShortName());
     }
 
     /** Returns the callback for the step, or null if it has failed the exchange. */
@@ -60,16 +79,31 @@ public final class EndedTermCheck {
             // With the rollback mark, Camel would run only one step of a handler that leaves the failure in place.
             exchange.setRollbackOnly(false);
         }
-        ExchangeTerms.ExchangeTerm term = isOfHandler ? null : termOf(exchange);
+        SourceRoute source = isOfHandler && caught == null ? null : routes.find(exchange);
+        if (source == null || !source.outlook.needsOrigins()) {
+            return callback;
+        }
+        boolean isInOwnRoute = source.route.equals(ExchangeHelper.getRoute(exchange));
+        ExchangeTerms.ExchangeTerm term = termOf(exchange, source, isInOwnRoute && isOutermost);
         if (term == null) {
             return callback;
+        }
+        if (isOfHandler) {
+            // This may be the only sign that the send to a recipient was interrupted.
+            if (!(caught instanceof LeadershipLostException) && term.refuses()) {
+                term.noteFailureOf(exchange);
+            }
+            return callback;
+        }
+        if (!isInOwnRoute && mayHandle(exchange)) {
+            return watchInterrupt(exchange, term, callback);
         }
         if (term.refuses()) {
             term.fail(exchange);
             return null;
         }
         return done -> {
-            boolean isCutShort = exchange.isFailed() ? term.refuses() : term.lacksPartOf(exchange);
+            boolean isCutShort = mayLackWork(exchange) ? term.refuses() : term.lacksPartOf(exchange);
             if (isCutShort && exchange.getException(LeadershipLostException.class) == null) {
                 term.fail(exchange);
             }
@@ -77,13 +111,47 @@ public final class EndedTermCheck {
         };
     }
 
-    private ExchangeTerms.@Nullable ExchangeTerm termOf(Exchange exchange) {
-        SourceRoute source = routes.find(exchange);
-        if (source == null || !source.outlook.needsOrigins()) {
-            return null;
+    private boolean mayLackWork(Exchange exchange) {
+        return exchange.isFailed() || hidesSends || (hasRecipients && mayHaveHandledInterrupt(exchange));
+    }
+
+    /**
+     * Whether a handler without steps, such as a dead letter channel, may have taken the interrupted send to a recipient. The
+     * result of a list shows only its first handled failure.
+     */
+    private static boolean mayHaveHandledInterrupt(Exchange result) {
+        Route route = ExchangeHelper.getRoute(result);
+        if (route == null || !Boolean.TRUE.equals(result.getExchangeExtension().getErrorHandlerHandled())) {
+            return false;
         }
-        boolean isInOwnRoute = source.route.equals(ExchangeHelper.getRoute(exchange));
-        boolean isOfConsumer = isInOwnRoute && isOutermost;
+        return isInterrupt(result.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class))
+                || StepDefinitions.errorHandler(result.getContext(), route.getErrorHandlerFactory())
+                        instanceof DeadLetterChannelDefinition;
+    }
+
+    /** Whether an error handler may have called this route, whose steps must then run even after the term. */
+    private static boolean mayHandle(Exchange exchange) {
+        return exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != null
+                || ErrorHandlerDetection.isInHandler(exchange);
+    }
+
+    /** Camel's marks outlast their handler, so the step may be ordinary work after all. An interrupt must not pass for bad input. */
+    private static AsyncCallback watchInterrupt(
+            Exchange exchange, ExchangeTerms.ExchangeTerm term, AsyncCallback callback) {
+        return done -> {
+            if (exchange.isFailed() && isInterrupt(exchange.getException()) && term.refuses()) {
+                term.fail(exchange);
+            }
+            callback.done(done);
+        };
+    }
+
+    private static boolean isInterrupt(@Nullable Throwable failure) {
+        return Thread.currentThread().isInterrupted()
+                || ObjectHelper.getException(InterruptedException.class, failure) != null;
+    }
+
+    private ExchangeTerms.@Nullable ExchangeTerm termOf(Exchange exchange, SourceRoute source, boolean isOfConsumer) {
         ExchangeOrigin origin =
                 source.origins.follow(exchange, !isOfConsumer && !isCollected).origin();
         if (!source.outlook.returnsToNextLeader()) {
@@ -92,10 +160,6 @@ public final class EndedTermCheck {
         if (isOfConsumer) {
             source.terms.beginTerm(exchange);
         }
-        // This may be a route that an error handler has called, whose steps must run even after the term.
-        boolean mayHandle = !isInOwnRoute
-                && (exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != null
-                        || ErrorHandlerDetection.isInHandler(exchange));
-        return mayHandle ? null : source.terms.termOf(origin);
+        return source.terms.termOf(origin);
     }
 }

@@ -95,6 +95,13 @@ final class ExchangeTerms {
             return lacksPart && exchangeId.equals(exchange.getExchangeId());
         }
 
+        /** Makes the item fail after its present step, if the exchange is one of its parts. */
+        void noteFailureOf(Exchange exchange) {
+            if (!exchangeId.equals(exchange.getExchangeId())) {
+                lacksPart = true;
+            }
+        }
+
         /**
          * Fails the exchange with a LeadershipLostException, and marks it for rollback so that Camel skips its
          * redeliveries. It sets no mark in a doTry, where nothing would clear it.

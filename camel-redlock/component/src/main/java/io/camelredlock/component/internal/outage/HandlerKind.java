@@ -40,7 +40,11 @@ enum HandlerKind {
                 "its " + handler + " takes the item in " + route
                         + ". If that handler takes one part, as in a split, the rest of the item can be lost too",
                 this == DO_CATCH
-                        ? "Put doCatch(" + OURS + ").rollback() before it"
-                        : "Add onException(" + OURS + ").handled(false) with a step, such as a log, to " + route);
+                        ? "Put doCatch(" + OURS
+                                + ").rollback() before it. If a dead letter channel or an onException for Exception"
+                                + " surrounds the doTry, also add onException(org.apache.camel.RollbackExchangeException.class)"
+                                + ".handled(false) with a step, such as a log"
+                        : "Add onException(" + OURS + ").handled(false) with a step, such as a log, to " + route
+                                + ", and to each called route that has such a handler");
     }
 }

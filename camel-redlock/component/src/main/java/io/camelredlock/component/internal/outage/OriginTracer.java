@@ -86,7 +86,7 @@ final class OriginTracer {
                 && !ErrorHandlerDetection.isInCompletion(copy);
     }
 
-    private static boolean isAggregate(Exchange exchange) {
+    static boolean isAggregate(Exchange exchange) {
         return exchange.getProperty(ExchangePropertyKey.AGGREGATED_SIZE) != null;
     }
 }

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.camel.RouteStopState;
 import io.camelredlock.component.internal.findings.Check;
 import io.camelredlock.component.internal.findings.RouteFindings;
+import io.camelredlock.component.internal.leader.ServiceSettings;
 import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.core.Redlock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,6 +74,14 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         return id == null ? null : byId.get(id);
     }
 
+    /** Whether the exchange or a part of it can lose a lock, and its source would then deliver the failed item again. */
+    public boolean redeliversAfterLostLock(Exchange exchange) {
+        SourceRoute source = find(exchange);
+        return source != null
+                && (source.takesLeases || !ExchangeLocks.seenBy(exchange).isEmpty())
+                && source.redelivers(exchange);
+    }
+
     @Override
     public void onRoutesAdd(Collection<Route> routes) {
         for (Route route : routes) {
@@ -86,13 +98,29 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         try {
             ConsumerProfile source = ConsumerTable.profileOf(route.getEndpoint());
             if (source.has(Trait.CAN_WAIT)) {
-                SourceRoute examined =
-                        new SourceRoute(route, RouteOutageRisks.of(outline, source, RouteLeadership.governs(route)));
+                SourceRoute examined = new SourceRoute(
+                        route,
+                        RouteOutageRisks.of(outline, source, RouteLeadership.governs(route)),
+                        !outline.underLease().isEmpty());
                 byId.put(route.getRouteId(), examined);
                 enginesHolding(route, examined.outlook).forEach(engine -> examined.origins.use(engine.ticker()));
+                guardItems(examined);
             }
         } catch (RuntimeException | LinkageError unreadable) {
             LOG.warn(UNEXAMINED, route.getRouteId(), unreadable);
+        }
+    }
+
+    private void guardItems(SourceRoute source) {
+        Route route = source.route;
+        if (source.outlook.returnsToNextLeader()) {
+            new StoppedStepCheck(this).attachTo(route);
+        }
+        boolean isClustered = RouteLeadership.governs(route)
+                || (RouteNamespaces.stopsByPolicy(route)
+                        && route.getCamelContext().hasService(ServiceSettings.class) != null);
+        if (isClustered && EndpointInspector.isOf(EndpointInspector.sourceOf(route.getEndpoint()), "file")) {
+            new MovedFileGuard(route).attach();
         }
     }
 

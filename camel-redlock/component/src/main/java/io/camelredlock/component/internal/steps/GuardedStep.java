@@ -146,6 +146,7 @@ final class GuardedStep extends StepWrapper {
         }
         boolean isOrdinary = checksLoss && !ErrorHandlerDetection.isInErrorHandler(exchange);
         if (isOrdinary && loss.refuses(exchange)) {
+            RefusedPartsStep.afterRefusal(exchange);
             after.done(true);
             return true;
         }

@@ -42,11 +42,15 @@ final class LossCheck {
             warnOfCopy(exchange);
             return false;
         }
-        exchange.setException(lost.get());
+        fail(exchange, lost.get());
+        return true;
+    }
+
+    static void fail(Exchange exchange, LeaseLostException lost) {
+        exchange.setException(lost);
         if (!exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, false, boolean.class)) {
             exchange.setRollbackOnly(true);
         }
-        return true;
     }
 
     /**

@@ -80,6 +80,7 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
                 ? new CircuitBreakerSteps(target)
                 : SharedUnitOfWorkStep.of(plain, target);
         step = AggregationErrorGuard.watch(context, plain, step);
+        step = RefusedPartsStep.of(context, path, step, new LossCheck(warned));
         step = new GuardedStep(context, definition, path, plain, step, warned);
         // The remaining wrappers must see the failure that the guard makes of an Error or a lost lock.
         step = TransactedStep.of(context, definition, plain, step);

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outage;
+
+import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.outline.RouteChannels;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
+import org.apache.camel.RollbackExchangeException;
+import org.apache.camel.Route;
+import org.apache.camel.spi.CamelInternalProcessorAdvice;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sees the failures after a term that {@link EndedTermCheck} cannot see, because they arise outside a step. Thread-safe.
+ *
+ * <p>camel-master stops the error handler around each step of a former leader, and that handler then rejects every exchange.
+ * The error handler of a split would take the rejected part for bad input, and a strategy would drop it.
+ */
+record StoppedStepCheck(SourceRoutes routes) implements CamelInternalProcessorAdvice<Object> {
+
+    /** Call this before the route's consumer starts. */
+    void attachTo(Route route) {
+        RouteChannels.ofAwaitedWork(route).stream()
+                .filter(channel -> channel.getAdvice(StoppedStepCheck.class) == null)
+                .forEach(channel -> channel.addAdvice(this));
+    }
+
+    @Override
+    public @Nullable Object before(Exchange exchange) {
+        return null;
+    }
+
+    @Override
+    public void after(Exchange exchange, @Nullable Object state) {
+        SourceRoute source = exchange.isFailed() ? routes.find(exchange) : null;
+        ExchangeTerms.ExchangeTerm term = source == null
+                ? null
+                : source.terms.termOf(source.origins.follow(exchange, true).origin());
+        if (term == null || !term.refuses()) {
+            return;
+        }
+        if (standsForRefusal(exchange)) {
+            term.fail(exchange);
+        } else {
+            term.noteFailureOf(exchange);
+        }
+    }
+
+    private static boolean standsForRefusal(Exchange failed) {
+        if (failed.getException() instanceof RollbackExchangeException) { // as from the doCatch that we advise
+            return failed.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) instanceof LeadershipLostException;
+        }
+        // In a forced stop, the rejection tells ExchangeLocks that the work may still be running.
+        return failed.getException() instanceof RejectedExecutionException
+                && !failed.getContext().getShutdownStrategy().isForceShutdown();
+    }
+
+    @Override
+    public boolean hasState() {
+        return false;
+    }
+}

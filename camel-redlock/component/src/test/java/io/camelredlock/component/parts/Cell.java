@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.parts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** One route of the matrix, and the step in which it loses its lease. */
+record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean holdsLastStep) {
+
+    /** Where the item comes from, and which lease the route loses. */
+    enum Source {
+        FOLDER,
+        FOLDER_WITH_POLICY,
+        TABLE,
+        QUEUE,
+        KAFKA,
+        LOCKED_FOLDER,
+        LOCKED_TABLE,
+        TICK;
+
+        boolean isLed() {
+            return this != LOCKED_FOLDER && this != LOCKED_TABLE && this != TICK;
+        }
+
+        boolean isFolder() {
+            return name().contains("FOLDER");
+        }
+
+        /** camel-master interrupts a poller, and stops its steps, without waiting for its exchange. */
+        boolean isStoppedAtOnce() {
+            return isLed() && this != QUEUE && this != KAFKA;
+        }
+    }
+
+    /** What the route does with bad input. The last three take every failure, and follow the advice of their findings. */
+    enum Handler {
+        NONE,
+        OF_GUIDE,
+        HANDLED,
+        CONTINUED,
+        DEAD_LETTERS;
+
+        boolean takesAll() {
+            return this != NONE && this != OF_GUIDE;
+        }
+
+        boolean continues() {
+            return this == OF_GUIDE || this == CONTINUED;
+        }
+    }
+
+    /** How the slow step waits. */
+    enum Hold {
+        /** Throws InterruptedException, as a sleep does. */
+        INTERRUPTIBLE,
+        /** Reports an interrupt with an exception of its own, as a connection pool does. */
+        WRAPS_INTERRUPT,
+        /** Ignores an interrupt, as a socket does. */
+        DEAF,
+        /** Ignores it too, and returns only after the next term has finished the item. */
+        UNTIL_NEXT_TERM
+    }
+
+    static List<Cell> of(Source source) {
+        List<Cell> cells = new ArrayList<>();
+        for (Shape shape : Shape.values()) {
+            for (Handler handler : Handler.values()) {
+                for (Hold hold : source.isStoppedAtOnce() ? List.of(Hold.values()) : List.of(Hold.DEAF)) {
+                    cells.add(new Cell(source, shape, handler, hold, false));
+                    cells.add(new Cell(source, shape, handler, hold, true));
+                }
+            }
+        }
+        return cells;
+    }
+
+    /** Also names the route, its lease, and its folder, table, queue or topic. */
+    String name() {
+        return "%s__%s__%s__%s__%s"
+                .formatted(source, shape, handler, hold, holdsLastStep ? "last" : "middle")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** See src-docs/reference/known-issues.md#a-good-part-is-also-set-aside. */
+    boolean maySetGoodPartAside() {
+        return source == Source.TICK
+                ? shape == Shape.BREAKER || shape == Shape.BREAKER_IN_SPLIT
+                : hold == Hold.WRAPS_INTERRUPT && shape.sendsUnseen() && handler.takesAll();
+    }
+
+    /**
+     * Whether the slow step finishes the item, which then must not come again. Without a handler, Camel itself fails a step that
+     * ends after its stop.
+     */
+    boolean keepsFinishedItem() {
+        boolean isUnsure = shape.failsIfItEndsLate()
+                || (handler == Handler.DEAD_LETTERS && shape.name().startsWith("RECIPIENT"));
+        return source.isFolder()
+                && source.isLed()
+                && holdsLastStep
+                && hold == Hold.DEAF
+                && handler != Handler.NONE
+                && !isUnsure;
+    }
+
+    /** The first part is bad input wherever the handler lets the other parts go on. */
+    boolean hasBadPart() {
+        return handler.continues() ? shape != Shape.BREAKER : handler != Handler.NONE && shape.survivesHandledPart();
+    }
+}

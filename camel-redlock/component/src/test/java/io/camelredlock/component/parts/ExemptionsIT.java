@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.parts;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.fixture.Journal;
+import io.camelredlock.component.fixture.TestMember;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.testkit.RedisNodes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.apache.camel.Exchange;
+import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.builder.Builder;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.model.SplitDefinition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The limits of the rule that an item fails as a whole. */
+@Tag("outages")
+@Tag("slow")
+@Tag("lengthy")
+@Execution(ExecutionMode.CONCURRENT)
+class ExemptionsIT {
+
+    private final RedisNodes redis = RedisNodes.start(1);
+    private final TestMember member = TestMember.of(redis, "a");
+    private final Journal journal = new Journal();
+    private final CompletableFuture<?> lost = new CompletableFuture<>();
+
+    @TempDir
+    Path inbox;
+
+    @AfterEach
+    void stop() {
+        lost.complete(null);
+        member.close();
+        redis.close();
+    }
+
+    @Test
+    void handlersRunAfterTheTermAndSeeItsEnd() throws Exception {
+        start("master:n:file:" + inbox, route -> {
+            route.onException(LeadershipLostException.class)
+                    .process(journal.step("handler"))
+                    .end();
+            route.onCompletion().process(journal.step("completion")).end();
+            SplitDefinition parts = route.split(Builder.constant("1,2"));
+            parts.doTry().process(this::hold).doFinally().process(journal.step("finally"));
+            parts.process(journal.step("stored"));
+        });
+
+        endTerm();
+
+        assertThat(journal.entries())
+                .contains("finally", "completion", "handler", "ended with LeadershipLostException")
+                .doesNotContain("stored");
+    }
+
+    @Test
+    void aSourceThatDoesNotRedeliverStillGetsTheRejection() throws Exception {
+        start(
+                "master:n:timer:once?repeatCount=1",
+                route -> route.split(Builder.constant("1,2")).process(this::hold));
+
+        endTerm();
+
+        assertThat(journal.entries()).contains("ended with RejectedExecutionException");
+    }
+
+    @Test
+    void aFullPoolDuringTheTermReachesItsHandler() throws Exception {
+        start("master:n:file:" + inbox, route -> {
+            route.onException(RejectedExecutionException.class).handled(true).process(journal.step("full"));
+            route.split(Builder.constant("1,2")).throwException(new RejectedExecutionException("The pool is full"));
+        });
+
+        awaitEnd();
+
+        assertThat(journal.entries()).containsExactly("full", "full", "ended well");
+    }
+
+    @Test
+    void aHandlerMayEndTheLossOfALock() throws Exception {
+        start("file:" + inbox, route -> {
+            route.onException(LeaseLostException.class).handled(true).process(journal.step("saved"));
+            route.to("redlock:a")
+                    .split(Builder.constant("1,2"), AggregationStrategies.groupedBody())
+                    .process(this::loseLock);
+        });
+
+        awaitEnd();
+
+        assertThat(journal.entries()).containsExactly("saved", "ended well");
+    }
+
+    @Test
+    void theLostLockOfOnePartFailsTheItem() throws Exception {
+        start(
+                "file:" + inbox,
+                route -> route.split(Builder.constant("1"), AggregationStrategies.useOriginal(false))
+                        .to("redlock:a?timeout=5s")
+                        .process(this::loseLock)
+                        .process(journal.step("stored")));
+
+        awaitEnd();
+
+        assertThat(journal.entries()).startsWith("ended with LeaseLostException");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFallbackGetsTheWorkThatNoSourceDeliversAgain(boolean isTapped) throws Exception {
+        member.route(TestRoutes.of(r -> r.from("direct:work")
+                .circuitBreaker()
+                .to("redlock:a")
+                .process(this::loseLock)
+                .process(journal.step("stored"))
+                .onFallback()
+                .process(journal.step("saved"))));
+        if (isTapped) {
+            start("file:" + inbox, route -> route.split(Builder.constant("1")).wireTap("direct:work"));
+        } else {
+            start("timer:once?repeatCount=1", route -> route.to("direct:work"));
+        }
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(journal.entries()).containsOnly("saved", "ended well"));
+    }
+
+    private void start(String uri, Consumer<RouteDefinition> steps) throws Exception {
+        Files.createFile(inbox.resolve("item"));
+        member.addService()
+                .route(TestRoutes.of(r -> steps.accept(r.from(uri).routeId("in").process(this::follow))))
+                .start();
+    }
+
+    private void follow(Exchange item) {
+        Referee.afterEnd(
+                item,
+                () -> journal.write(
+                        item.isFailed()
+                                ? "ended with " + item.getException().getClass().getSimpleName()
+                                : "ended well"));
+    }
+
+    private void hold(Exchange part) {
+        journal.write("held");
+        lost.join();
+    }
+
+    private void loseLock(Exchange part) {
+        redis.get(0).flush();
+        Lease lease = part.getProperty(RedlockConstants.LEASE, Lease.class);
+        await().atMost(PATIENCE).until(() -> !lease.isValid());
+    }
+
+    private void endTerm() {
+        await().atMost(PATIENCE).until(() -> journal.has("held"));
+        redis.get(0).flush();
+        await().atMost(PATIENCE).until(() -> MasterRouteShutdown.delegateOf(member.context.getRoute("in")) == null);
+        lost.complete(null);
+        awaitEnd();
+    }
+
+    private void awaitEnd() {
+        await().atMost(PATIENCE).until(() -> journal.entries().stream().anyMatch(entry -> entry.startsWith("ended")));
+    }
+}

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.parts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.core.Lease;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.support.SynchronizationAdapter;
+import org.jspecify.annotations.Nullable;
+
+/** Does the work of one cell and counts its parts. As the route's first step, it also counts the deliveries. Thread-safe. */
+final class Referee implements Processor {
+
+    static final int PARTS = 4;
+    static final String ITEM = "0\n1\n2\n3";
+
+    static final class BadInput extends Exception {}
+
+    final Cell cell;
+
+    private final CompletableFuture<?> mayGoOn = new CompletableFuture<>();
+    private final AtomicBoolean hasHeld = new AtomicBoolean();
+    private final Set<Integer> stored = new ConcurrentSkipListSet<>();
+    private final List<Class<?>> setAside = new CopyOnWriteArrayList<>();
+    private final AtomicInteger deliveries = new AtomicInteger();
+    private final AtomicInteger endings = new AtomicInteger();
+    private volatile @Nullable Lease firstLock;
+
+    Referee(Cell cell) {
+        this.cell = cell;
+    }
+
+    @Override
+    public void process(Exchange exchange) {
+        if (deliveries.incrementAndGet() == 1) {
+            firstLock = exchange.getProperty(RedlockConstants.LEASE, Lease.class);
+        }
+        if (!cell.source().isFolder()) {
+            exchange.getMessage().setBody(ITEM);
+        }
+        afterEnd(exchange, endings::incrementAndGet);
+    }
+
+    static void afterEnd(Exchange exchange, Runnable action) {
+        exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+            @Override
+            public void onDone(Exchange ended) {
+                action.run();
+            }
+
+            @Override
+            public int getOrder() {
+                return LOWEST; // after the consumer has moved its file
+            }
+        });
+    }
+
+    void check(Exchange part) throws Exception {
+        if (cell.hasBadPart() && numberOf(part) == 0) {
+            throw new BadInput();
+        }
+        if (!cell.holdsLastStep() && numberOf(part) == 1) {
+            holdOnce();
+        }
+    }
+
+    void store(Exchange part) throws Exception {
+        if (cell.holdsLastStep() && numberOf(part) == PARTS - 1) {
+            holdOnce();
+        }
+        stored.add(numberOf(part));
+    }
+
+    void setAside(Exchange part) {
+        setAside.add(part.getProperty(Exchange.EXCEPTION_CAUGHT).getClass());
+    }
+
+    private static int numberOf(Exchange part) {
+        return Integer.parseInt(part.getMessage().getBody(String.class).strip());
+    }
+
+    private void holdOnce() throws Exception {
+        if (hasHeld.getAndSet(true)) {
+            return;
+        }
+        switch (cell.hold()) {
+            case INTERRUPTIBLE -> mayGoOn.get();
+            case WRAPS_INTERRUPT -> {
+                try {
+                    mayGoOn.get();
+                } catch (InterruptedException interrupted) {
+                    throw new SQLException("The pool gave no connection", interrupted);
+                }
+            }
+            case DEAF, UNTIL_NEXT_TERM -> mayGoOn.join();
+        }
+    }
+
+    boolean isHeld() {
+        return hasHeld.get();
+    }
+
+    boolean hasLostLock() {
+        return !Objects.requireNonNull(firstLock).isValid();
+    }
+
+    void letGo() {
+        mayGoOn.complete(null);
+    }
+
+    boolean isIdle() {
+        return endings.get() == deliveries.get();
+    }
+
+    /** Call this once the source counts the item as done. */
+    void judge() {
+        assertThat(stored).as("the stored parts").contains(cell.hasBadPart() ? 1 : 0, 1, 2, 3);
+        if (!cell.maySetGoodPartAside()) {
+            assertThat(setAside).as("the failures that count as bad input").allMatch(BadInput.class::equals);
+        }
+        assertThat(setAside.contains(BadInput.class))
+                .as("the bad part is set aside")
+                .isEqualTo(cell.hasBadPart());
+        if (cell.keepsFinishedItem()) {
+            assertThat(deliveries).as("the deliveries of a finished item").hasValue(1);
+        }
+    }
+}
