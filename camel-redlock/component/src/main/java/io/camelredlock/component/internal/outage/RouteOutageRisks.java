@@ -185,7 +185,7 @@ record RouteOutageRisks(
                 outline.takesLeases() ? OF_LEASE.of(outline.root(), outline.reachesLease()) : List.of();
         List<SwallowingHandlers.Catcher> ofTerm = isLed ? OF_TERM.of(outline.root(), any -> true) : List.of();
         if (source.has(Trait.IN_MEMORY)) {
-            String cure = "Consume from a broker, such as jms: with acknowledgementModeName=CLIENT_ACKNOWLEDGE";
+            String cure = "Consume from a broker, such as jms: with transacted=true&lazyCreateTransactionManager=false";
             if (!isLed) { // camel-master stops the error handlers too
                 cure +=
                         ", or let onException(io.camelredlock.core.RedlockException.class).handled(true) send it again with a ProducerTemplate."
