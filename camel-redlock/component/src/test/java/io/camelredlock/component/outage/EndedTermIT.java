@@ -69,6 +69,20 @@ class EndedTermIT {
     }
 
     @Test
+    void onCompletionRunsAfterTheTerm() throws Exception {
+        run(
+                "jms:completed?transacted=true",
+                route -> route.onCompletion()
+                        .onFailureOnly()
+                        .to("direct:handler")
+                        .end()
+                        .process(this::endFirstTerm)
+                        .process(journal.step("last")));
+
+        awaitSteps("first", "handler", "first", "last");
+    }
+
+    @Test
     void allStepsOfAHandlerRunAfterALostLockToo() throws Exception {
         member.addService()
                 .route(TestRoutes.of(r -> {

@@ -61,7 +61,6 @@ class ExemptionsIT {
             route.onException(LeadershipLostException.class)
                     .process(journal.step("handler"))
                     .end();
-            route.onCompletion().process(journal.step("completion")).end();
             SplitDefinition parts = route.split(Builder.constant("1,2"));
             parts.doTry().process(this::hold).doFinally().process(journal.step("finally"));
             parts.process(journal.step("stored"));
@@ -70,7 +69,7 @@ class ExemptionsIT {
         endTerm();
 
         assertThat(journal.entries())
-                .contains("finally", "completion", "handler", "ended with LeadershipLostException")
+                .contains("finally", "handler", "ended with LeadershipLostException")
                 .doesNotContain("stored");
     }
 
