@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /** Reads {@code camel.redlock.acknowledged.ROUTE}. It asks for each key, because Camel cannot list Spring's properties. Thread-safe. */
 final class Acknowledgements {
 
-    static final String PREFIX = "camel.redlock.acknowledged.";
+    private static final String MAP = "camel.redlock.acknowledged";
+    static final String PREFIX = MAP + ".";
 
     private static final Logger LOG = LoggerFactory.getLogger(Acknowledgements.class);
     private static final Map<String, FindingId> IDS =
@@ -45,8 +46,14 @@ final class Acknowledgements {
         Set<FindingId> ids = EnumSet.noneOf(FindingId.class);
         // Camel would take what follows a colon for the default value.
         Stream.concat(Stream.of(routeId), Stream.ofNullable(templates.get(routeId)))
-                .forEach(name -> read(PREFIX + name.replace(':', '-'), ids));
+                .flatMap(name -> keysOf(name.replace(':', '-')))
+                .forEach(key -> read(key, ids));
         return ids;
+    }
+
+    /** Spring's users put the key of a map in brackets, with or without a dot before them. */
+    private static Stream<String> keysOf(String name) {
+        return Stream.of(PREFIX + name, MAP + "[" + name + "]", PREFIX + "[" + name + "]");
     }
 
     private void read(String key, Set<FindingId> ids) {

@@ -17,13 +17,15 @@ final class Checks {
     static final List<Check> OF_EVERY_ROUTE = List.of(
             released("RouteOutlines", RouteOutlines.UNREADABLE, StartWarnings::of),
             released("PooledExchangesWarning", RouteOutlines.UNREADABLE, PooledExchangesWarning::of),
-            Check.of(MistypedLockNames.class, MistypedLockNames::of));
+            Check.of(MistypedLockNames.class, MistypedLockNames::of),
+            Check.of(PolledFolders.class, PolledFolders::of));
 
     /** These see only routes that stop with a leadership, in a context that has a Redlock cluster service. */
     static final List<Check> OF_CLUSTERED_ROUTES = List.of(
             released("ClusteredRouteWarnings", UNCHECKED, ClusteredRouteWarnings::of),
             Check.of(ClusteredSources.class, ClusteredSources::of),
-            Check.of(UnsuspendableConsumer.class, UnsuspendableConsumer::of));
+            Check.of(UnsuspendableConsumer.class, UnsuspendableConsumer::of),
+            Check.of(StoppedSplits.class, StoppedSplits::of));
 
     /** These see the same routes, and judge them together with the routes that they send to. */
     static final List<Check> OF_CLUSTERED_CALLERS = List.of(

@@ -96,7 +96,7 @@ final class UnsuspendableConsumer {
             return "Give the route shutdownRoute(Defer), or use Camel 4.18";
         }
         return (RouteNamespaces.isMaster(route) ? "Give" : "Replace the ClusteredRoutePolicy by master:, and then give")
-                + " the route a RedlockLeadershipPolicy with stopConsumerFirst=true"
+                + " the route an io.camelredlock.component.RedlockLeadershipPolicy with stopConsumerFirst=true"
                 + caveatOf(route.getEndpoint());
     }
 
@@ -105,6 +105,7 @@ final class UnsuspendableConsumer {
         if (EndpointInspector.isOf(from, "vertx.websocket")) {
             return ". A WebSocket client stays connected with that option" + row + " instead";
         }
-        return EndpointInspector.isOf(from, "debezium") ? ". Debezium also interrupts its step" + row : "";
+        return EndpointInspector.isOf(from, "debezium") ? ". Debezium also interrupts its step" + row : ". Some sources, such as hazelcast-queue:, still lose an item at each change. So if the manual's table of sources"
+ + " lacks yours, try it with io.camelredlock.testkit.LeaderChangeDrill";
     }
 }

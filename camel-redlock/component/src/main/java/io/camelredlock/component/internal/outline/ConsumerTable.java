@@ -29,7 +29,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
+import org.apache.camel.support.PluginHelper;
 import org.apache.camel.support.ScheduledPollEndpoint;
+import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
@@ -41,11 +43,11 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
  */
 public final class ConsumerTable {
 
-    static final Map<String, Consumer<Row>> ROWS = Map.ofEntries(
+    static final Map<String, Consumer<ConsumerRow>> ROWS = Map.ofEntries(
             entry("seda", row -> row.add(CAN_WAIT, IN_MEMORY, PULLS_BACKLOG)),
             entry("disruptor", row -> row.add(CAN_WAIT, IN_MEMORY)),
             entry("jms", ConsumerTable::jms),
-            entry("sjms", row -> broker(row, row.is("acknowledgementMode", "CLIENT_ACKNOWLEDGE"), false)),
+            entry("sjms", ConsumerTable::simpleJms),
             entry("kafka", ConsumerTable::kafka),
             entry("file", ConsumerTable::file),
             entry("sql", ConsumerTable::sql),
@@ -53,14 +55,15 @@ public final class ConsumerTable {
             entry("mybatis", ConsumerTable::myBatis),
             entry("mail", ConsumerTable::mail),
             entry("aws2.sqs", ConsumerTable::sqs),
-            entry("aws2.s3", row -> row.add(CAN_WAIT, REDELIVERS).addIf(row.has("fileName"), RECEIVES_COPIES)),
+            entry("aws2.s3", ConsumerTable::s3),
             entry("minio", row -> row.add(CAN_WAIT, REDELIVERS, RECEIVES_COPIES)),
             entry("springrabbit", ConsumerTable::rabbit),
             entry("azure.servicebus", ConsumerTable::serviceBus),
             entry("google.pubsub", ConsumerTable::pubSub),
             entry("pulsar", ConsumerTable::pulsar),
             entry("paho", row -> mqtt(row, "cleanSession")),
-            entry("paho.mqtt5", row -> mqtt(row, "cleanStart")));
+            entry("paho.mqtt5", ConsumerTable::mqtt5),
+            entry("quartz", ConsumerTable::quartz));
 
     /** The queues that drop a failed message, or whose broker may limit its deliveries. */
     static final Set<String> QUEUES = Set.of(
@@ -77,13 +80,28 @@ public final class ConsumerTable {
     /** The default schemes of the queues in this JVM, for a target whose endpoint does not exist yet. */
     static final Set<String> SCHEMES_IN_MEMORY = Set.of("seda", "stub", "disruptor", "disruptor-vm");
 
+    /** The constant of {@code jakarta.jms.Session}, which the application may lack. */
+    private static final int CLIENT_ACKNOWLEDGE = 2;
+
     private static final Pattern NO_QUEUE = Pattern.compile("[^:]+:(//)?(topic|temp[\\w-]*):.*");
     private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,14}");
-    private static final String BAD_INPUT = ", and handle bad input with an onException for its own exception."
-            + " In a split with stopOnException, give it continued(true), because handled(true) drops the remaining parts";
+    private static final Pattern TOPIC = Pattern.compile("[^:]+:(//)?topic:(?!.*::).*"); // a::b is a queue of Artemis
+
+    /** The handler that sets a bad item aside. Without its last step, {@code delete=true} or an acknowledgement would destroy the item. */
+    private static final String SET_ASIDE = "onException(YourBadInputException.class).handled(true).useOriginalMessage()"
+            + ".to(\"file:{{rejected}}?fileName=${exchangeId}-${file:onlyname}&allowNullBody=true\")"
+            + ". In a split with stopOnException, give it continued(true), because handled(true) drops the remaining parts";
+
+    /** Continues a cure that takes away the consumer's own way to get rid of a bad item. */
+    public static final String BAD_INPUT = ", and write a bad item to a folder with " + SET_ASIDE;
+
+    private static final String BAD_RECORD =
+            ". A bad record then holds up its partition, so write it to a folder with " + SET_ASIDE;
+    private static final String NO_REPLY =
+            ". A request that joins this transaction gets no reply, so send it through another connection factory";
 
     /** With these options, Camel commits only the Kafka records that have succeeded. */
-    public static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
+    private static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
             + "#class:org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommitFactory";
 
     /** The advice to commit in the route's last step. Camel commits no Kafka batch by itself once auto-commit is off. */
@@ -95,10 +113,18 @@ public final class ConsumerTable {
     public static ConsumerProfile profileOf(Endpoint endpoint) {
         Endpoint source = EndpointInspector.sourceOf(endpoint);
         String camel = String.valueOf(endpoint.getCamelContext().getVersion());
-        Row row = new Row(source.getEndpointBaseUri(), camel, name -> EndpointInspector.option(source, name));
+        ConsumerRow row = new ConsumerRow(source.getEndpointUri(), camel, optionsOf(source));
         EndpointInspector.kindsOf(source)
                 .forEach(kind -> ROWS.getOrDefault(kind, unknown -> {}).accept(row));
         return row.addIf(source instanceof ScheduledPollEndpoint, PULLS_BACKLOG).profile();
+    }
+
+    /** Camel generates no getters for a subclass of JmsComponent, and none for the mode that its factory methods set. */
+    private static Function<String, @Nullable Object> optionsOf(Endpoint source) {
+        boolean isJms = EndpointInspector.isOf(source, "jms");
+        return name -> isJms && !EndpointInspector.hasOption(source, name)
+                ? PluginHelper.getBeanIntrospection(source.getCamelContext()).getOrElseProperty(source, name, null, false)
+                : EndpointInspector.option(source, name);
     }
 
     /** Asks about the consumer that created the exchange. */
@@ -120,32 +146,48 @@ public final class ConsumerTable {
                 || EndpointInspector.isOf(endpoint, "timer", "direct", "seda", "jms", "kafka");
     }
 
-    private static void jms(Row row) {
+    private static void jms(ConsumerRow row) {
         Object manager = row.get("transactionManager");
         boolean isManaged = manager != null && Spring.commits(manager, row.get("connectionFactory"));
         row.addIf(manager != null && !isManaged, OPENS_DATABASE);
         row.add(ONE_MESSAGE_PER_TRANSACTION).addIf(row.is("transacted", true), SHARES_SESSION);
-        broker(
-                row,
-                isManaged || row.is("acknowledgementModeName", "CLIENT_ACKNOWLEDGE"),
-                row.is("subscriptionDurable", true));
+        boolean acknowledgesLate = isManaged
+                || row.is("transacted", true)
+                || row.is("acknowledgementModeName", "CLIENT_ACKNOWLEDGE")
+                || row.is("acknowledgementMode", CLIENT_ACKNOWLEDGE);
+        // An acknowledgement would come before the end of an asynchronous route, and before the commit of a database.
+        String cure = manager != null || row.is("asyncConsumer", true)
+                ? "Set transacted=true&lazyCreateTransactionManager=false on the consumer" + NO_REPLY
+                : "Set acknowledgementModeName=CLIENT_ACKNOWLEDGE on the consumer. A failed message then comes again, so"
+                        + " what the route has sent for it can repeat. Give the broker a dead letter queue for bad messages";
+        broker(row, acknowledgesLate, row.is("subscriptionDurable", true), cure);
     }
 
-    private static void broker(Row row, boolean acknowledgesLate, boolean isDurable) {
-        boolean endsWithConsumer = NO_QUEUE.matcher(row.uri).matches();
-        row.add(CAN_WAIT).addIf(!endsWithConsumer || isDurable || row.has("durableSubscriptionName"), REDELIVERS);
+    private static void simpleJms(ConsumerRow row) {
+        broker(row, row.is("acknowledgementMode", "CLIENT_ACKNOWLEDGE"), false, "Set transacted=true on the consumer");
+    }
+
+    private static void broker(ConsumerRow row, boolean acknowledgesLate, boolean isMarkedDurable, String cure) {
+        boolean isDurable = isMarkedDurable || row.has("durableSubscriptionName");
+        row.add(CAN_WAIT).addIf(isDurable || !NO_QUEUE.matcher(row.uri).matches(), REDELIVERS);
         row.losesIf(
                 !row.is("transacted", true) && (!acknowledgesLate || row.is("asyncConsumer", true)),
                 FindingId.EARLY_ACKNOWLEDGEMENT,
                 "acknowledges the message",
-                "Set transacted=true on the consumer");
+                cure);
+        row.harmsClusterIf(
+                !isDurable && TOPIC.matcher(row.uri).matches() && !row.spells("durable=true"), // an option of sjms2:
+                FindingId.JMS_TOPIC_NOT_DURABLE,
+                "reads a JMS topic without a durable subscription, so all that is sent between two leaders is lost",
+                "Set clientId and durableSubscriptionName, to the same values on all members. If only live messages"
+                        + " matter, acknowledge this finding");
     }
 
     /**
      * Describes a Kafka consumer. Its successor finds a failed record only if it continues where the group has stopped,
      * or from the beginning.
      */
-    private static void kafka(Row row) {
+    private static void kafka(ConsumerRow row) {
         Map<?, ?> added = row.get("additionalProperties") instanceof Map<?, ?> more ? more : Map.of();
         boolean continues = row.has("groupId")
                 || added.containsKey("group.id")
@@ -160,19 +202,42 @@ public final class ConsumerTable {
         }
         long millis = number(added.get("max.poll.interval.ms"), number(row.get("maxPollIntervalMs"), 300_000));
         row.deadline = new Deadline(Duration.ofMillis(millis), "Kafka's max.poll.interval.ms");
+        if (!row.has("offsetRepository")) {
+            kafkaPosition(row);
+        }
+    }
+
+    /**
+     * Describes where a new leader begins to read. Without {@code groupId}, Camel invents a group, whatever the additional
+     * properties say. A batch is a whole poll, and a route that may commit by itself has its own rule.
+     */
+    private static void kafkaPosition(ConsumerRow row) {
+        boolean isReadable = row.has("autoCommitEnable");
+        row.harmsClusterIf(
+                isReadable && (row.has("seekTo") || !row.has("groupId")),
+                FindingId.KAFKA_FORGETS_POSITION,
+                "reads Kafka " + (row.has("seekTo") ? "with seekTo" : "without a groupId")
+                        + ", so a new leader does not go on where the last one stopped. It skips records, or repeats all",
+                "Give all members the same groupId, and no seekTo. If each leader should replay the topic, or read only"
+                        + " live records, acknowledge this finding");
+        row.harmsClusterIf(
+                row.is("autoCommitEnable", true) && !row.is("batching", true) && !row.is("allowManualCommit", true),
+                FindingId.KAFKA_REPEATS_POLL,
+                "commits only whole polls of Kafka, so the next leader repeats the records of a poll that a change of leader has cut",
+                "Set breakOnFirstError=true&" + OWN_COMMITS + " on the consumer" + BAD_RECORD);
     }
 
     /**
      * Describes a Kafka consumer that takes single records. Camel pauses a consumer to stop it, and a paused one
      * ignores breakOnFirstError and commits past the failed record.
      */
-    private static void kafkaRecords(Row row) {
+    private static void kafkaRecords(ConsumerRow row) {
         boolean commits = !row.is("autoCommitEnable", false);
         row.losesIf(
                 !row.is("breakOnFirstError", true),
                 FindingId.KAFKA_SKIPS_RECORD,
                 "skips the record",
-                "Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : "") + " on the consumer");
+                "Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : "") + " on the consumer" + BAD_RECORD);
         if (commits) {
             row.lossWhilePaused = new Risk(
                     FindingId.KAFKA_COMMITS_AT_STOP,
@@ -182,11 +247,12 @@ public final class ConsumerTable {
     }
 
     /** With auto-commit, Camel commits a failed batch too. Only manual commits without a factory switch that off. */
-    private static void kafkaBatches(Row row) {
+    private static void kafkaBatches(ConsumerRow row) {
         boolean isManual = row.is("allowManualCommit", true);
         boolean commits = !row.is("autoCommitEnable", false) && (!isManual || row.has("kafkaManualCommitFactory"));
         String remedy = "Set breakOnFirstError=true&" + (isManual ? "autoCommitEnable=false" : OWN_COMMITS)
-                + " on the consumer" + (isManual ? "" : LAST_STEP);
+                + " on the consumer" + (isManual ? "" : LAST_STEP)
+ + ". A bad record then holds up its partition, so catch its exception in your step, and store that record elsewhere";
         row.losesIf(
                 commits || !row.is("breakOnFirstError", true),
                 FindingId.KAFKA_LOSES_BATCH,
@@ -200,11 +266,11 @@ public final class ConsumerTable {
         }
     }
 
-    private static void file(Row row) {
+    private static void file(ConsumerRow row) {
         boolean sorts = row.has("sortBy") || row.has("sorter") || (row.has("preSort") && !row.is("preSort", false));
         row.add(CAN_WAIT, REDELIVERS).addIf(sorts && !row.is("synchronous", true), SORTS);
         row.losesIf(row.has("moveFailed"), FindingId.MOVE_FAILED, "parks the file", "Remove moveFailed" + BAD_INPUT);
-        row.losesIf(row.has("preMove"), FindingId.PRE_MOVE, "does not find the file again", "Remove preMove");
+        row.losesIf(row.has("preMove"), FindingId.PRE_MOVE, "does not find the file again", "Remove preMove" + BAD_INPUT);
         row.losesIf(
                 String.valueOf(row.get("readLock")).startsWith("idempotent")
                         && row.is("readLockRemoveOnRollback", false)
@@ -213,16 +279,48 @@ public final class ConsumerTable {
                 FindingId.READ_LOCK_KEPT,
                 "counts the file as done",
                 "Remove readLockRemoveOnRollback=false" + BAD_INPUT);
+        row.harmsClusterIf(
+                leavesFiles(row) && remembersInMemory(row),
+                FindingId.FILES_REMEMBERED_IN_MEMORY,
+                "leaves its files in place and remembers them in memory, so each new leader imports all of them again",
+                "Move or delete the files, or give the consumer an io.camelredlock.component.RedlockIdempotentRepository,"
+                        + " with the options of the manual's guide to importing each file once");
     }
 
-    private static void sql(Row row) {
+    /** Without any option, Camel moves a local file to {@code .camel}, but leaves a remote one. */
+    private static boolean leavesFiles(ConsumerRow row) {
+        boolean isRemote = row.has("disconnect");
+        return row.is("noop", true) || (isRemote && !row.is("delete", true) && !row.has("move") && !row.has("preMove"));
+    }
+
+    /** {@code noop} turns {@code idempotent} on only with the first consumer. Until then, only the URI tells unset from false. */
+    private static boolean remembersInMemory(ConsumerRow row) {
+        return row.has("idempotentRepository")
+                ? row.get("idempotentRepository") instanceof MemoryIdempotentRepository
+                : row.is("idempotent", true) || (row.is("noop", true) && !row.spells("idempotent=false"));
+    }
+
+    /** Camel notes all objects of a poll as in progress, and a consumer that stops amid them does not take the rest back. */
+    private static void s3(ConsumerRow row) {
+        row.add(CAN_WAIT, REDELIVERS).addIf(row.has("fileName"), RECEIVES_COPIES);
+        row.harmsClusterIf(
+                !row.has("fileName") && row.get("inProgressRepository") instanceof MemoryIdempotentRepository && !row.spells("inProgressRepository="),
+                FindingId.S3_KEEPS_OBJECTS_IN_PROGRESS,
+                "counts the rest of a poll of S3 as in progress after its term has ended, so it leaves those objects unread"
+                        + " when this member leads again",
+                "Set inProgressRepository=#inProgress, a bean of org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository,"
+                        + " and clear that at each term with from(\"redlock:NAMESPACE\").filter(body().isEqualTo(\"gained\"))"
+                        + ".to(\"bean:inProgress?method=clear\")");
+    }
+
+    private static void sql(ConsumerRow row) {
         boolean goesOn = !row.is("transacted", true);
         row.add(CAN_WAIT, REDELIVERS);
         row.losesIf(
                 goesOn && row.has("onConsumeFailed"),
                 FindingId.SQL_CONSUME_FAILED,
                 "marks the row",
-                "Remove onConsumeFailed" + BAD_INPUT);
+                "Remove onConsumeFailed" + BAD_INPUT + ". A row needs convertBodyTo(String.class) before it is written");
         row.losesIf(
                 goesOn && row.has("onConsumeBatchComplete") && !row.has("onConsume"),
                 FindingId.SQL_BATCH_COMPLETE,
@@ -230,7 +328,7 @@ public final class ConsumerTable {
                 "Mark each row with onConsume instead");
     }
 
-    private static void myBatis(Row row) {
+    private static void myBatis(ConsumerRow row) {
         row.add(CAN_WAIT)
                 .losesIf(
                         row.has("onConsume"),
@@ -239,7 +337,7 @@ public final class ConsumerTable {
                         "Mark the row in the last step instead");
     }
 
-    private static void mail(Row row) {
+    private static void mail(ConsumerRow row) {
         row.add(CAN_WAIT, REDELIVERS)
                 .losesIf(
                         row.is("peek", false) && !row.is("unseen", false),
@@ -252,7 +350,7 @@ public final class ConsumerTable {
      * Describes an SQS consumer. Camel extends a visibility time-out only if the URI states it. Otherwise that of the
      * queue counts, which is 30 s by default.
      */
-    private static void sqs(Row row) {
+    private static void sqs(ConsumerRow row) {
         row.add(CAN_WAIT, REDELIVERS);
         if (!row.is("extendMessageVisibility", true) || number(row.get("visibilityTimeout"), 0) == 0) {
             long seconds = number(row.get("visibilityTimeout"), number(row.get("defaultVisibilityTimeout"), 30));
@@ -264,7 +362,7 @@ public final class ConsumerTable {
     }
 
     /** Camel's own retry drops the message after the last attempt, even with rejectAndDontRequeue=false. */
-    private static void rabbit(Row row) {
+    private static void rabbit(ConsumerRow row) {
         row.add(CAN_WAIT);
         row.losesIf(
                 row.is("acknowledgeMode", "NONE") || row.is("asyncConsumer", true),
@@ -275,14 +373,19 @@ public final class ConsumerTable {
                 !row.has("retry"),
                 FindingId.RABBITMQ_GIVES_UP,
                 "gives the message up after maximumRetryAttempts",
-                "Set retry to an interceptor with an ImmediateRequeueMessageRecoverer" + BAD_INPUT);
+                "Set retry to an interceptor with an org.springframework.amqp.rabbit.retry.ImmediateRequeueMessageRecoverer" + BAD_INPUT);
+        row.harmsClusterIf(
+                number(row.get("prefetchCount"), 1) > 1,
+                FindingId.RABBITMQ_PREFETCHES,
+                "prefetches several messages from RabbitMQ, so after a lost lease it works through them beside the next leader",
+                "Set prefetchCount=1 on the consumer");
     }
 
     /**
      * Describes an Azure Service Bus consumer. The lock duration of its queue is unknown. It is a minute by default, so
      * a renewal that is shorter than that sets no deadline.
      */
-    private static void serviceBus(Row row) {
+    private static void serviceBus(ConsumerRow row) {
         boolean deletes = row.is("serviceBusReceiveMode", "RECEIVE_AND_DELETE");
         row.add(CAN_WAIT).addIf(!deletes, RECEIVES_COPIES).addIf(!deletes, RENEWS_ON_ITS_THREAD);
         long millis = number(row.get("maxAutoLockRenewDuration"), 0);
@@ -306,7 +409,7 @@ public final class ConsumerTable {
      * subscription's deadline, which is unknown. With ackMode=NONE the route may have acknowledged the message, so a
      * failure could lose it.
      */
-    private static void pubSub(Row row) {
+    private static void pubSub(ConsumerRow row) {
         long seconds = row.is("synchronousPull", true) ? 0 : number(row.get("maxAckExtensionPeriod"), 0);
         boolean endsEarly = seconds < Duration.ofHours(1).toSeconds();
         row.add(CAN_WAIT).addIf(endsEarly, RECEIVES_COPIES);
@@ -315,7 +418,7 @@ public final class ConsumerTable {
         }
     }
 
-    private static void pulsar(Row row) {
+    private static void pulsar(ConsumerRow row) {
         long millis = number(row.get("ackTimeoutMillis"), 0);
         row.add(CAN_WAIT).addIf(millis > 0, RECEIVES_COPIES);
         row.losesIf(
@@ -328,72 +431,48 @@ public final class ConsumerTable {
         }
     }
 
-    private static void mqtt(Row row, String clean) {
+    private static void mqtt(ConsumerRow row, String clean) {
         row.losesIf(
                 !row.is("manualAcksEnabled", true) || !row.is(clean, false) || row.is("qos", 0),
                 FindingId.MQTT_NO_REDELIVERY,
                 "does not get the message again",
-                "Forward it to a queue, such as jms: with transacted=true, and do the work there");
+                "Use paho-mqtt5: with manualAcksEnabled=true and a durable session, as the manual's guide for subscribers does."
+                        + " Or only forward the message to a queue, and do the work there. A lost lease then still loses"
+                        + " what a leader has received but not forwarded, so a clustered route keeps this finding: acknowledge it");
+        row.harmsClusterIf(
+                row.is(clean, false) && row.is("qos", 2),
+                FindingId.MQTT_QOS_2,
+                "has a durable MQTT session with QoS 2, so a change of leader loses the messages that the client has received but not begun",
+                "Set qos=1, and make a repeat harmless");
+    }
+
+    private static void mqtt5(ConsumerRow row) {
+        mqtt(row, "cleanStart");
+        row.harmsClusterIf(
+                row.is("cleanStart", false)
+                        && !(row.get("sessionExpiryInterval") instanceof Number seconds && seconds.longValue() > 0),
+                FindingId.MQTT_SESSION_ENDS,
+                "has cleanStart=false, but its MQTT 5 session ends with its connection, so all that is sent between two leaders is lost",
+                "Set sessionExpiryInterval to the seconds for which the broker must keep the messages, such as 86400");
+    }
+
+    /** A trigger that fires more often loses its first firing too, but the next one soon makes up for it. */
+    private static void quartz(ConsumerRow row) {
+        row.harmsClusterIf(
+                !row.has("cron")
+                        && row.get("triggerParameters") instanceof Map<?, ?> trigger
+                        && ("0".equals(String.valueOf(trigger.get("repeatCount")))
+                                || number(trigger.get("repeatInterval"), 0) >= Duration.ofHours(1).toMillis()),
+                FindingId.QUARTZ_FIRST_FIRING,
+                "has a simple Quartz trigger behind master:, whose first firing comes before this member leads, and is lost",
+                "For work at the start of each term, use timer: behind master:. For a schedule, remove master:, and begin the route"
+                        + " with a step to redlock:NAME?operation=oncePerTick");
     }
 
     /** Returns the value if it is a positive number, and a duration in milliseconds. */
     private static long number(@Nullable Object value, long otherwise) {
         String text = String.valueOf(value instanceof Duration time ? (Object) time.toMillis() : value);
         return POSITIVE.matcher(text).matches() ? Long.parseLong(text) : otherwise;
-    }
-
-    /** The options of one consumer, and what its row concludes from them. */
-    static final class Row {
-
-        private final String uri;
-        private final String camelVersion;
-        private final Function<String, @Nullable Object> options;
-        private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
-        private final List<Risk> losses = new ArrayList<>();
-        private @Nullable Risk lossWhilePaused;
-        private @Nullable Deadline deadline;
-
-        Row(String uri, String camelVersion, Function<String, @Nullable Object> options) {
-            this.uri = uri;
-            this.camelVersion = camelVersion;
-            this.options = options;
-        }
-
-        ConsumerProfile profile() {
-            if (!losses.isEmpty()) {
-                traits.remove(REDELIVERS);
-                return new ConsumerProfile(traits, List.copyOf(losses), Optional.empty(), Optional.empty());
-            }
-            return new ConsumerProfile(
-                    traits, List.of(), Optional.ofNullable(lossWhilePaused), Optional.ofNullable(deadline));
-        }
-
-        private Row add(Trait... more) {
-            traits.addAll(List.of(more));
-            return this;
-        }
-
-        private Row addIf(boolean applies, Trait trait) {
-            return applies ? add(trait) : this;
-        }
-
-        private void losesIf(boolean applies, FindingId id, String how, String cure) {
-            if (applies) {
-                losses.add(new Risk(id, "its consumer " + how, cure));
-            }
-        }
-
-        private boolean is(String name, Object value) {
-            return value.toString().equals(String.valueOf(get(name)));
-        }
-
-        private boolean has(String name) {
-            return get(name) != null;
-        }
-
-        private @Nullable Object get(String name) {
-            return options.apply(name);
-        }
     }
 
     /** Loaded only for {@code jms:}, which brings spring-tx. */

@@ -5,7 +5,8 @@ import java.util.Locale;
 
 /**
  * The kinds of finding. Applications acknowledge them by name, so never rename or remove one. Two reasons that one route can have at
- * once need two ids, or acknowledging one would hide the other. Each has a row in {@code findings.md}.
+ * once need two ids, or acknowledging one would hide the other. Each has a section in {@code findings.md}, and a case in
+ * {@code FindingCases}.
  */
 public enum FindingId {
     UNCHECKED,
@@ -31,6 +32,8 @@ public enum FindingId {
     SERVICE_BUS_DEAD_LETTER,
     PULSAR_NON_PERSISTENT,
     MQTT_NO_REDELIVERY,
+    POLL_MOVE_FAILED,
+    POLL_PRE_MOVE,
 
     // Locks
     WAIT_IN_TRANSACTION,
@@ -78,6 +81,11 @@ public enum FindingId {
     MQTT_SESSION_ENDS,
     QUARTZ_FIRST_FIRING,
     KAFKA_REPEATS_POLL,
+    KAFKA_FORGETS_POSITION,
+    JMS_TOPIC_NOT_DURABLE,
+    RABBITMQ_PREFETCHES,
+    S3_KEEPS_OBJECTS_IN_PROGRESS,
+    SPLIT_DROPS_PARTS,
     QUEUE_OUTLASTS_LEADER,
     QUEUE_STOPS_FIRST,
     PARALLEL_COMPLETION;

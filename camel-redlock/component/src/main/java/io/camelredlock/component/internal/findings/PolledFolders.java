@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.StepSearch;
+import io.camelredlock.component.internal.outline.StepUris;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.camel.processor.PollEnricher;
+import org.apache.camel.support.EndpointHelper;
+
+/**
+ * Finds a {@code pollEnrich} or {@code poll} that parks the good file of a job or a clustered route. It reads the text of the URI,
+ * because Camel may create the endpoint only for an exchange.
+ */
+final class PolledFolders {
+
+    private static final StepSearch TICKS = StepSearch.beforeDeadLetters(
+            step -> step.targets.stream().anyMatch(target -> StepUris.isTick(step.context(), target)));
+    private static final StepSearch MOVE_FAILED = pollsWith("move-?failed");
+    private static final StepSearch PRE_MOVE = pollsWith("pre-?move");
+
+    private PolledFolders() {}
+
+    static List<Risk> of(RouteOutline outline) {
+        List<Risk> risks = new ArrayList<>();
+        if (RouteNamespaces.stopsWithLeadership(outline.route()) || TICKS.findsFrom(outline.root())) {
+            if (MOVE_FAILED.findsFrom(outline.root())) {
+                risks.add(riskOf(FindingId.POLL_MOVE_FAILED, "moveFailed"));
+            }
+            if (PRE_MOVE.findsFrom(outline.root())) {
+                risks.add(riskOf(FindingId.POLL_PRE_MOVE, "preMove"));
+            }
+        }
+        return risks;
+    }
+
+    private static Risk riskOf(FindingId id, String option) {
+        return new Risk(
+                id,
+                "fetches a file with " + option + " in a pollEnrich or poll step. If its lease or leadership ends, a good file"
+                        + " is parked, and the next run succeeds without it",
+                "Remove " + option + ". Catch the exception for bad input while the file is still the body, and write that to a"
+                        + " folder. Do not use useOriginalMessage(), which returns the message from before the poll");
+    }
+
+    private static StepSearch pollsWith(String name) {
+        Pattern option = Pattern.compile("(?i)[?&]" + name + "=");
+        return StepSearch.beforeDeadLetters(step -> step.processor instanceof PollEnricher poll
+                && option.matcher(resolved(String.valueOf(poll.getUri()), step)).find());
+    }
+
+    private static String resolved(String uri, OutlineStep step) {
+        try {
+            return String.valueOf(EndpointHelper.resolveEndpointUriPropertyPlaceholders(step.context(), uri));
+        } catch (RuntimeException computed) {
+            return uri;
+        }
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.StepDefinitions;
+import io.camelredlock.component.internal.outline.StepSearch;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.camel.Endpoint;
+import org.apache.camel.model.OnExceptionDefinition;
+import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
+import org.apache.camel.processor.Splitter;
+import org.apache.camel.support.ScheduledPollEndpoint;
+
+/**
+ * Finds a poller's split that stops at a failed part, while a handler lets the whole item count as done. That handler is one of the
+ * split's route, or of a route that the parts call. It gets the whole item only if it asks for the original of a shared unit of work.
+ */
+final class StoppedSplits {
+
+    private static final StepSearch SPLITTING_ROUTES = new StepSearch(
+            StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && splitsIn(step).findAny().isPresent());
+    private static final StepSearch DROPS_OF_OWN_UNIT =
+            new StepSearch(StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && drops(step, false));
+    private static final StepSearch DROPS_OF_SHARED_UNIT =
+            new StepSearch(StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && drops(step, true));
+
+    private StoppedSplits() {}
+
+    static List<Risk> of(RouteOutline outline) {
+        Endpoint source = EndpointInspector.sourceOf(outline.route().getEndpoint());
+        if (!(source instanceof ScheduledPollEndpoint) || !ConsumerTable.profileOf(source).has(Trait.CAN_WAIT)) {
+            return List.of();
+        }
+        return SPLITTING_ROUTES.stepsFrom(outline.root()).stream()
+                .filter(route -> splitsIn(route).anyMatch(split -> losesRest(split, route)))
+                .map(route -> new Risk(
+                        FindingId.SPLIT_DROPS_PARTS,
+                        "can lose the rest of an item: the split in route '" + route.definition.getId() + "' has stopOnException,"
+                                + " and an onException or dead letter channel takes only the failed part, so the item counts as done",
+                        "Replace that handler by an onException for bad input with continued(true), which stores the part. Or give the"
+                                + " split shareUnitOfWork() and each handler useOriginalMessage(), and let it store the whole item"))
+                .toList();
+    }
+
+    private static boolean hasHandlersOfRoute(OutlineStep step) {
+        return step.isOnMainPath() && !step.isDeadLetterChannel() && !step.isDetached() && !step.is("doTry");
+    }
+
+    private static Stream<OutlineStep> splitsIn(OutlineStep route) {
+        return route.reach(step -> step.equals(route) || (!step.is("route") && hasHandlersOfRoute(step))).stream()
+                .filter(step -> step.processor instanceof Splitter split && split.isStopOnException())
+                .filter(split -> !split.children.stream().allMatch(step -> step.is("doTry", "log")));
+    }
+
+    private static boolean losesRest(OutlineStep split, OutlineStep route) {
+        boolean sharesUnit = split.processor instanceof Splitter parts && parts.isShareUnitOfWork();
+        return drops(route, sharesUnit) || (sharesUnit ? DROPS_OF_SHARED_UNIT : DROPS_OF_OWN_UNIT).findsFrom(split);
+    }
+
+    /** A clause for every exception leaves the dead letter channel nothing. The author of one for our exceptions knows what it gets. */
+    private static boolean drops(OutlineStep route, boolean sharesUnit) {
+        boolean reachesChannel = true;
+        for (OutlineStep step : route.children) {
+            if (step.definition instanceof OnExceptionDefinition clause) {
+                reachesChannel &= step.children.isEmpty() || clause.getOnWhen() != null
+                        || clause.getExceptions().stream().noneMatch(type -> type.matches("java\\.lang\\.(Exception|Throwable)"));
+                if (StepDefinitions.mayHandle(clause, false)
+                        && !(sharesUnit && isAnyOn(clause.getUseOriginalMessage(), clause.getUseOriginalBody()))
+                        && !clause.getExceptions().stream().allMatch(type -> type.startsWith("io.camelredlock."))
+                        && step.children.stream().noneMatch(inner -> inner.is("rollback", "throwException"))) {
+                    return true;
+                }
+            } else if (step.bean instanceof DeadLetterChannelDefinition channel) { // the last step of an outline
+                return reachesChannel && !(sharesUnit && isAnyOn(channel.getUseOriginalMessage(), channel.getUseOriginalBody()));
+            }
+        }
+        return false;
+    }
+
+    private static boolean isAnyOn(String... options) {
+        return Stream.of(options).anyMatch(option -> option != null && !option.equalsIgnoreCase("false"));
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outline;
+
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.REDELIVERS;
+
+import io.camelredlock.component.internal.outline.ConsumerProfile.Deadline;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.camel.util.StringHelper;
+import org.jspecify.annotations.Nullable;
+
+/** The options of one consumer, and what its row in {@link ConsumerTable} concludes from them. */
+final class ConsumerRow {
+
+    /** The URI without its options. */
+    final String uri;
+
+    final String camelVersion;
+    private final String query;
+    private final Function<String, @Nullable Object> options;
+    private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    private final List<Risk> losses = new ArrayList<>();
+    private final List<Risk> ifClustered = new ArrayList<>();
+    @Nullable Risk lossWhilePaused;
+    @Nullable Deadline deadline;
+
+    ConsumerRow(String uri, String camelVersion, Function<String, @Nullable Object> options) {
+        this.uri = StringHelper.before(uri, "?", uri);
+        this.query = StringHelper.after(uri, "?", "");
+        this.camelVersion = camelVersion;
+        this.options = options;
+    }
+
+    ConsumerProfile profile() {
+        if (!losses.isEmpty()) {
+            traits.remove(REDELIVERS);
+            return new ConsumerProfile(traits, List.copyOf(losses), Optional.empty(), Optional.empty(), List.copyOf(ifClustered));
+        }
+        return new ConsumerProfile(
+                traits, List.of(), Optional.ofNullable(lossWhilePaused), Optional.ofNullable(deadline), List.copyOf(ifClustered));
+    }
+
+    ConsumerRow add(Trait... more) {
+        traits.addAll(List.of(more));
+        return this;
+    }
+
+    ConsumerRow addIf(boolean applies, Trait trait) {
+        return applies ? add(trait) : this;
+    }
+
+    /** Notes a way in which the consumer loses the item of a failed exchange. It then does not count as redelivering. */
+    void losesIf(boolean applies, FindingId id, String how, String cure) {
+        if (applies) {
+            losses.add(new Risk(id, "its consumer " + how, cure));
+        }
+    }
+
+    /** Notes a harm that a change of leader does. It changes no trait. */
+    void harmsClusterIf(boolean applies, FindingId id, String harm, String cure) {
+        if (applies) {
+            ifClustered.add(new Risk(id, harm, cure));
+        }
+    }
+
+    /** Whether an option in the URI begins with this text, for the cases in which its value does not tell it from the default. */
+    boolean spells(String option) {
+        return ("&" + query).replace("-", "").toLowerCase(Locale.ROOT).contains("&" + option.toLowerCase(Locale.ROOT));
+    }
+
+    boolean is(String name, Object value) {
+        return value.toString().equals(String.valueOf(get(name)));
+    }
+
+    boolean has(String name) {
+        return get(name) != null;
+    }
+
+    @Nullable Object get(String name) {
+        return options.apply(name);
+    }
+}
