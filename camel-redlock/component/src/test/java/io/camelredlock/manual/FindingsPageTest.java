@@ -16,8 +16,8 @@ final class FindingsPageTest {
             Stream.of(FindingId.values()).map(FindingId::toString).toList();
 
     @Test
-    void eachIdHasOneRow() {
-        assertThat(ManualPage.of("src-docs/reference/findings.md").find("(?m)^\\| `([^`]+)` \\| .+ \\| .+ \\|$"))
+    void eachIdHasOneSectionWithAHarmAndACure() {
+        assertThat(ManualPage.of("src-docs/reference/findings.md").find("(?m)^### `(.+)`\\n\\n(?:.+\\n)+\\n\\*\\*Cure:\\*\\* "))
                 .containsExactlyInAnyOrderElementsOf(IDS);
     }
 

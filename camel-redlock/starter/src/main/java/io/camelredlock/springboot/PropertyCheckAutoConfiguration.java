@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.internal.options.UnknownOption;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.apache.camel.spi.PropertyConfigurer;
@@ -29,7 +30,7 @@ final class PropertyCheckAutoConfiguration {
     /** The component reads only these properties with the short prefix. */
     private static final String JTA_TIMEOUT = "camel.redlock.jta-timeout";
 
-    private static final Pattern ACKNOWLEDGED = Pattern.compile("(?i)camel[._]redlock[._]acknowledged[._].+");
+    private static final Pattern ACKNOWLEDGED = Pattern.compile("(?i)camel[._]redlock[._]acknowledged[._\\[].+");
 
     private PropertyCheckAutoConfiguration() {}
 
@@ -62,9 +63,11 @@ final class PropertyCheckAutoConfiguration {
                 .forEach(name -> LOG.warn(
                         "{} has no effect. Write {} instead, unless your own code reads it",
                         name,
-                        name.replaceFirst(
-                                "(?i)^camel(.)",
-                                "$0" + (name.startsWith("CAMEL") ? word.toUpperCase(Locale.ROOT) : word) + "$1")));
+                        UnknownOption.meansAcknowledged(name) ? UnknownOption.ACKNOWLEDGED : withLongPrefix(name, word)));
+    }
+
+    private static String withLongPrefix(String name, String word) {
+        return name.replaceFirst("(?i)^camel(.)", "$0" + (name.startsWith("CAMEL") ? word.toUpperCase(Locale.ROOT) : word) + "$1");
     }
 
     /** A configurer warns of a name that it does not know, and names the nearest option. */

@@ -29,7 +29,7 @@ final class AcknowledgedFindingsTest {
 
         @Override
         public void configure() {
-            for (String id : List.of("auditNotes", "paid-orders", "returns")) {
+            for (String id : List.of("auditNotes", "paid-orders", "returns", "my.route")) {
                 from("master:inbox:file:{{inbox}}/" + id + "?moveFailed=bad&preMove=busy")
                         .routeId(id)
                         .log("works");
@@ -48,6 +48,7 @@ final class AcknowledgedFindingsTest {
                         - PRE-MOVE
                       paid-orders: move-failed, pre-move
                       returns: [move-failed]
+                      "[my.route]": [move-failed, pre-move]
                 """);
 
         try (ConfigurableApplicationContext spring = start(yaml, folder)) {
@@ -57,8 +58,9 @@ final class AcknowledgedFindingsTest {
                     .map(RouteFinding::id)
                     .containsExactly("pre-move");
             assertThat(ActuatorClient.first(overview, "findings"))
-                    .containsAllEntriesOf(Map.of("id", "pre-move", "routeId", "returns", "cure", "Remove preMove."));
-            assertThat(overview.<List<Object>>getCollection("acknowledged")).hasSize(5);
+                    .containsAllEntriesOf(Map.of("id", "pre-move", "routeId", "returns"))
+                    .hasEntrySatisfying("cure", cure -> assertThat(cure).asString().startsWith("Remove preMove"));
+            assertThat(overview.<List<Object>>getCollection("acknowledged")).hasSize(7);
         }
     }
 

@@ -74,6 +74,14 @@ final class PropertyCheckTest {
                 .doesNotContain("sesame");
     }
 
+    @ParameterizedTest
+    @CsvSource({"camel.redlock.acknowledge.inbox", "camel.redlock.aknowledged.inbox", "camel.redlock.acknowledged", "camel.cluster.redlock.acknowledged.inbox"})
+    void aSlipInAnAcknowledgementIsSentToItsOwnPrefix(String typed, CapturedOutput log) {
+        application.withPropertyValues(typed + "=pre-move").run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log.getAll()).containsPattern(typed + " .* camel.redlock.acknowledged.ROUTE");
+    }
+
     static final class Settings {
         Settings(@Value("${camel.redlock.wait:1s}") String wait) {}
     }
@@ -83,6 +91,7 @@ final class PropertyCheckTest {
         withVariables(Map.of("CAMEL_REDLOCK_PASSWORD", "sesame", "CAMEL_REDLOCK_ACKNOWLEDGED_INBOX", "pre-move"))
                 .withPropertyValues(
                         "camel.redlock.acknowledged.auditNotes[0]=open-groups",
+                        "camel.redlock.acknowledged[my.route]=open-groups",
                         "camel.redlock.nodes=embedded",
                         "camel.cluster.redlock.nodes=${camel.redlock.nodes}",
                         "camel.cluster.redlock.password={{camel.redlock.password}}",

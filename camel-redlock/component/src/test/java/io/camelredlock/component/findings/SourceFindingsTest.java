@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.fixture.DeadNodes;
+import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
+import io.camelredlock.testkit.LeaderChangeDrill;
+import jakarta.jms.ConnectionFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
@@ -18,10 +21,13 @@ import org.apache.camel.Producer;
 import org.apache.camel.ShutdownRoute;
 import org.apache.camel.Suspendable;
 import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.component.jms.JmsComponent;
+import org.apache.camel.component.kafka.KafkaComponent;
 import org.apache.camel.component.paho.mqtt5.PahoMqtt5Component;
 import org.apache.camel.component.quartz.QuartzConsumer;
 import org.apache.camel.support.DefaultEndpoint;
 import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
+import org.apache.camel.support.processor.state.MemoryStateRepository;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +104,7 @@ final class SourceFindingsTest extends RoutesAtRest {
                         Suspendable.class.isAssignableFrom(QuartzConsumer.class)
                                 ? List.of("batch", "master", "policy", "unknown")
                                 : List.of("batch", "master", "policy", "quartz", "unknown"));
-        assertThat(cureOf("master")).contains("Give the route a RedlockLeadershipPolicy with stopConsumerFirst");
+        assertThat(cureOf("master")).contains("RedlockLeadershipPolicy with stopConsumerFirst", LeaderChangeDrill.class.getName());
         assertThat(cureOf("policy")).containsSubsequence("by master:", "stopConsumerFirst");
     }
 
@@ -114,7 +120,7 @@ final class SourceFindingsTest extends RoutesAtRest {
     }
 
     /** Its consumer is not named after it, as those of MongoDB are not. */
-    private static final class Unknown extends DefaultEndpoint {
+    static final class Unknown extends DefaultEndpoint {
 
         @Override
         protected String createEndpointUri() {
@@ -189,6 +195,83 @@ final class SourceFindingsTest extends RoutesAtRest {
                 }))
                 .filteredOn(found -> found.endsWith(":kafka-repeats-poll") || found.endsWith(":unchecked"))
                 .containsExactly("master:kafka-repeats-poll", "policy:kafka-repeats-poll");
+    }
+
+    @Test
+    void aNewLeaderDoesNotGoOnWhereTheLastOneStopped() throws Exception {
+        KafkaComponent grouped = new KafkaComponent();
+        grouped.getConfiguration().setGroupId("billing");
+        member.context.addComponent("grouped", grouped);
+        member.context.getRegistry().bind("offsets", new MemoryStateRepository());
+
+        assertThat(findingsOf(r -> {
+                    led(r, "added", "kafka:a?additionalProperties.group.id=overwritten");
+                    underPolicy(r, "no-group", "kafka:b");
+                    led(r, "seeks", "grouped:c?seekTo=END");
+                    underPolicy(r, "topic", "jms:topic:a");
+
+                    r.from("kafka:d").log("not clustered");
+                    r.from("jms:topic:b").log("not clustered");
+                    led(r, "component", "grouped:e");
+                    led(r, "offsets", "kafka:f?offsetRepository=#offsets&seekTo=END");
+                    led(r, "shared", "jms:topic:c?subscriptionDurable=true&subscriptionShared=true&subscriptionName=d");
+                    led(r, "named-queue", "jms:topic:readings::billing");
+                }))
+                .filteredOn(found -> found.matches(".*:(kafka-forgets-position|jms-topic-not-durable|unchecked)"))
+                .map(found -> found.split(":", 2)[0])
+                .containsExactly("added", "no-group", "seeks", "topic");
+    }
+
+    @Test
+    void aJmsComponentAcknowledgesLateWithoutAnOptionInTheUri() throws Exception {
+        ConnectionFactory connections = new JmsBroker().component().getConnectionFactory();
+        JmsComponent transacted = new JmsComponent() {};
+        transacted.setConnectionFactory(connections);
+        transacted.setTransacted(true);
+        member.context.addComponent("transacted", transacted);
+        member.context.addComponent("plain", new JmsComponent() {});
+        member.context.addComponent("client", JmsComponent.jmsComponentClientAcknowledge(connections));
+
+        assertThat(findingsOf(r -> {
+                    led(r, "async", "client:a?asyncConsumer=true");
+                    led(r, "overridden", "client:b?acknowledgementModeName=AUTO_ACKNOWLEDGE");
+                    led(r, "plain", "plain:a");
+
+                    led(r, "client", "client:c");
+                    led(r, "subclass", "transacted:a");
+                }))
+                .containsExactly("async:early-acknowledgement", "overridden:early-acknowledgement", "plain:early-acknowledgement");
+    }
+
+    @Test
+    void aKeptQuartzJobMakesUpTicks() throws Exception {
+        String kept = "?cron=0+0+3+*+*+?&deleteJob=false";
+
+        assertThat(findingsOf(r -> {
+                    led(r, "kept", "quartz:a" + kept);
+
+                    r.from("quartz:b" + kept).log("not clustered");
+                    led(r, "once", "quartz:c" + kept).to("redlock:report?operation=oncePerTick");
+                }))
+                .filteredOn(found -> !found.endsWith(":unsuspendable-consumer"))
+                .containsExactly("kept:quartz-old-ticks");
+    }
+
+    @Test
+    void aStepPollsAFolderThatParksFiles(@TempDir Path folder) throws Exception {
+        String file = "file:" + folder;
+        member.context.getPropertiesComponent().addInitialProperty("prices", file + "?moveFailed=bad&preMove=busy");
+
+        assertThat(findingsOf(r -> {
+                    led(r, "caller", "timer:a").to("direct:fetch");
+                    r.from("timer:b").routeId("job").to("redlock:prices?operation=oncePerTick")
+                            .pollEnrich().simple(file + "?fileName=${body}&moveFailed=bad");
+
+                    r.from("direct:fetch").poll("{{prices}}");
+                    r.from("timer:c").to("direct:fetch");
+                    led(r, "reference", "timer:d").pollEnrich(file + "?noop=true");
+                }))
+                .containsExactly("caller:poll-move-failed", "caller:poll-pre-move", "job:poll-move-failed");
     }
 
     @Test

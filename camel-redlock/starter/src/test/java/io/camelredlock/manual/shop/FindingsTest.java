@@ -16,9 +16,10 @@ import org.springframework.test.context.DynamicPropertySource;
 @DirtiesContext
 @SpringBootTest(
         properties = {
-            "camel.main.auto-startup=false",
-            "camel.main.endpoint-lazy-start-producer=true",
-            "camel.routecontroller.enabled=false"
+            "camel.main.auto-startup=false", // no route starts
+            "camel.routecontroller.enabled=false", // not by a supervising controller either
+            "camel.main.endpoint-lazy-start-producer=true", // no producer connects
+            "camel.cluster.redlock.address-lag=0" // preset=failover demands a value for one address
         })
 class FindingsTest {
 

@@ -46,8 +46,8 @@ final class PolledFolders {
                 id,
                 "fetches a file with " + option + " in a pollEnrich or poll step. If its lease or leadership ends, a good file"
                         + " is parked, and the next run succeeds without it",
-                "Remove " + option + ". Catch the exception for bad input while the file is still the body, and write that to a"
-                        + " folder. Do not use useOriginalMessage(), which returns the message from before the poll");
+                "Remove " + option + ". Keep the fetched file in a variable, and let the handler for bad input write that to a"
+ + " folder. useOriginalMessage() would give it the message from before the poll");
     }
 
     private static StepSearch pollsWith(String name) {

@@ -12,6 +12,8 @@ import org.apache.camel.util.StringHelper;
 /** Explains a name that is no option. It never sees the value, which may be a misplaced password. Stateless. */
 public final class UnknownOption {
 
+    public static final String ACKNOWLEDGED = "camel.redlock.acknowledged.ROUTE";
+
     /** Other Redis clients use these names for the options. */
     private static final Map<String, String> SYNONYMS = Map.of(
             "(redis)?(hosts?|hostname|port|urls?|uris?|address|addresses|servers?|endpoints?)", "nodes",
@@ -43,6 +45,9 @@ public final class UnknownOption {
     /** {@code name} is an option's name, or a whole property or variable. */
     static String describe(String name, Collection<String> options) {
         String typed = letters(name).replaceFirst("^camel(cluster|component)redlock(configuration)?", "");
+        if (meansAcknowledged(name)) {
+            return name + " is not an option. To acknowledge findings, write " + ACKNOWLEDGED;
+        }
         if (OF_ONE_ROUTE.containsKey(typed)) {
             return name + " is not an option here. Set " + OF_ONE_ROUTE.get(typed)
                     + " on the RedlockLeadershipPolicy of each route";
@@ -59,6 +64,11 @@ public final class UnknownOption {
         return nearest.equals("nodes")
                 ? message + ", which takes host:port or a URL such as rediss://host:6379"
                 : message;
+    }
+
+    /** Whether the option, property or variable looks like an attempt at {@link #ACKNOWLEDGED}. No option begins like that word. */
+    public static boolean meansAcknowledged(String name) {
+        return letters(name).matches("(camel(cluster|component)?redlock)?a(ck|kc|kn|cn).*");
     }
 
     private static String nearest(String typed, Collection<String> options) {

@@ -93,7 +93,7 @@ public final class ConsumerTable {
             + ". In a split with stopOnException, give it continued(true), because handled(true) drops the remaining parts";
 
     /** Continues a cure that takes away the consumer's own way to get rid of a bad item. */
-    public static final String BAD_INPUT = ", and write a bad item to a folder with " + SET_ASIDE;
+    private static final String BAD_INPUT = ", and write a bad item to a folder with " + SET_ASIDE;
 
     private static final String BAD_RECORD =
             ". A bad record then holds up its partition, so write it to a folder with " + SET_ASIDE;
@@ -284,7 +284,7 @@ public final class ConsumerTable {
                 FindingId.FILES_REMEMBERED_IN_MEMORY,
                 "leaves its files in place and remembers them in memory, so each new leader imports all of them again",
                 "Move or delete the files, or give the consumer an io.camelredlock.component.RedlockIdempotentRepository,"
-                        + " with the options of the manual's guide to importing each file once");
+                        + " with the options of the manual's guide to processing each file once");
     }
 
     /** Without any option, Camel moves a local file to {@code .camel}, but leaves a remote one. */

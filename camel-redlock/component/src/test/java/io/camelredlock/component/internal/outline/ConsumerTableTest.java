@@ -32,7 +32,7 @@ class ConsumerTableTest {
     private static final String CASES = """
             seda:a | CAN_WAIT IN_MEMORY PULLS_BACKLOG ||
             disruptor:a | CAN_WAIT IN_MEMORY ||
-            jms:a | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION || transacted=true
+            jms:a | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION || CLIENT_ACKNOWLEDGE
             jms:a?transacted=true | CAN_WAIT REDELIVERS ONE_MESSAGE_PER_TRANSACTION SHARES_SESSION ||
             jms:topic:a?transacted=true | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION SHARES_SESSION ||
             jms:a?transactionManager=database | CAN_WAIT OPENS_DATABASE ONE_MESSAGE_PER_TRANSACTION || transacted=true
@@ -88,10 +88,11 @@ class ConsumerTableTest {
             pulsar:persistent://a/b/c?maxRedeliverCount=3 | CAN_WAIT RECEIVES_COPIES ||
             pulsar:persistent://a/b/c?ackTimeoutMillis=0 | CAN_WAIT ||
             pulsar:non-persistent://a/b/c | CAN_WAIT RECEIVES_COPIES || persistent topic
-            paho:a | '' || Forward it
+            paho:a | '' || forward the message
             paho:a?manualAcksEnabled=true&cleanSession=false | '' ||
-            paho-mqtt5:a?manualAcksEnabled=true | '' || Forward it
+            paho-mqtt5:a?manualAcksEnabled=true | '' || forward the message
             paho-mqtt5:a?manualAcksEnabled=true&cleanStart=false | '' ||
+            quartz:a | '' ||
             """;
 
     @ParameterizedTest
@@ -99,8 +100,8 @@ class ConsumerTableTest {
     void aRowReadsTheOptionsOfItsConsumer(String uri, String traits, @Nullable Long seconds, @Nullable String warning)
             throws Exception {
         Map<String, Object> given = URISupport.parseQuery(StringHelper.after(uri, "?", ""));
-        ConsumerTable.Row row =
-                new ConsumerTable.Row(uri, "4.18.0", name -> given.getOrDefault(name, defaultOf(uri, name)));
+        ConsumerRow row =
+                new ConsumerRow(uri, "4.18.0", name -> given.getOrDefault(name, defaultOf(uri, name)));
 
         Objects.requireNonNull(ConsumerTable.ROWS.get(kindOf(uri))).accept(row);
 
@@ -119,7 +120,7 @@ class ConsumerTableTest {
     @CsvSource({"4.14.1, true", "4.15.0, false", "null, false"})
     void anOldCamelSkipsAFailedKafkaBatchDespiteAllOptions(String camel, boolean skips) {
         Map<String, Object> given = Map.of("batching", true, "breakOnFirstError", true, "autoCommitEnable", false);
-        ConsumerTable.Row row = new ConsumerTable.Row("kafka:a", camel, given::get);
+        ConsumerRow row = new ConsumerRow("kafka:a", camel, given::get);
         Objects.requireNonNull(ConsumerTable.ROWS.get("kafka")).accept(row);
 
         assertThat(row.profile().lossWhilePaused().isPresent()).isEqualTo(skips);
@@ -129,7 +130,7 @@ class ConsumerTableTest {
     void ourRepositoryFreesAFileWhoseLeaseIsLostWhateverTheOptionsSay() {
         Map<String, Object> given = new HashMap<>(Map.of("readLock", "idempotent", "readLockRemoveOnRollback", false));
         given.put("idempotentRepository", new RedlockIdempotentRepository("files"));
-        ConsumerTable.Row row = new ConsumerTable.Row("file:a", "4.18.0", given::get);
+        ConsumerRow row = new ConsumerRow("file:a", "4.18.0", given::get);
         Objects.requireNonNull(ConsumerTable.ROWS.get("file")).accept(row);
 
         assertThat(row.profile().losses()).isEmpty();
@@ -159,6 +160,9 @@ class ConsumerTableTest {
                 && name.equals("manualAcksEnabled")
                 && CATALOG.getCatalogVersion().startsWith("4.14.")) {
             return null; // That release lacks the option, so the row warns of every such consumer.
+        }
+        if ((uri.startsWith("jms:") && name.equals("acknowledgementMode")) || name.equals("disconnect")) {
+            return null; // The first is no option of a URI, and only remote folders have the second. SourceFindingsTest pins both.
         }
         return componentOf(uri).getEndpointOptions().stream()
                 .filter(option -> option.getName().equals(name))

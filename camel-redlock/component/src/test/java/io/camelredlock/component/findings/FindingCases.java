@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.findings;
+
+import static io.camelredlock.component.findings.RoutesAtRest.led;
+import static io.camelredlock.component.findings.RoutesAtRest.underPolicy;
+
+import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.JmsBroker;
+import io.camelredlock.component.fixture.KafkaBroker;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.RedlockException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.apache.camel.CamelContext;
+import org.apache.camel.ShutdownRoute;
+import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.file.cluster.FileLockClusterService;
+import org.apache.camel.component.quartz.QuartzComponent;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicyFactory;
+import org.apache.camel.impl.engine.PooledExchangeFactory;
+import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
+import org.apache.camel.model.AggregateDefinition;
+import org.apache.camel.model.OnExceptionDefinition;
+import org.apache.camel.model.ProcessorDefinition;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.model.TryDefinition;
+import org.apache.camel.routepolicy.quartz.CronScheduledRoutePolicy;
+import org.apache.camel.throttling.ThrottlingExceptionRoutePolicy;
+import org.apache.camel.throttling.ThrottlingInflightRoutePolicy;
+import org.quartz.simpl.RAMJobStore;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** For each id, a route that gets the finding, and that route with the cure. */
+public final class FindingCases {
+
+    /**
+     * The id, the URI of a consumer with {@code [BEFORE>AFTER]} where the cure changes it, and the words of that cure. Without
+     * those, the cure must spell what it adds. An asterisk stands for {@code master:}.
+     */
+    private static final String CONSUMERS = """
+            early-acknowledgement | *jms:a?[>acknowledgementModeName=CLIENT_ACKNOWLEDGE]
+            early-acknowledgement | *jms:a?asyncConsumer=true&[>transacted=true&lazyCreateTransactionManager=false]
+            jms-topic-not-durable | *jms:topic:a?acknowledgementModeName=CLIENT_ACKNOWLEDGE[>&clientId=b&durableSubscriptionName=c] | Set clientId and durableSubscriptionName
+            queue-in-memory | *[seda:a>jms:a?acknowledgementModeName=CLIENT_ACKNOWLEDGE] | jms: with acknowledgementModeName=CLIENT_ACKNOWLEDGE
+            kafka-skips-record | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS]
+            kafka-repeats-poll | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS]
+            kafka-loses-batch | *kafka:a?groupId=b&batching=true&[>breakOnFirstError=true&COMMITS]
+            kafka-forgets-position | *kafka:a?breakOnFirstError=true&COMMITS[>&groupId=b] | the same groupId
+            kafka-forgets-position | *kafka:a?breakOnFirstError=true&COMMITS&groupId=b[&seekTo=BEGINNING>] | no seekTo
+            move-failed | *file:{{folder}}?[moveFailed=bad>] | Remove moveFailed
+            pre-move | *file:{{folder}}?[preMove=busy>] | Remove preMove
+            read-lock-kept | *file:{{folder}}?readLock=idempotent[&readLockRemoveOnRollback=false>] | Remove readLockRemoveOnRollback=false
+            files-remembered-in-memory | *file:{{folder}}?[noop=true>move=done] | Move or delete the files
+            files-remembered-in-memory | *file:{{folder}}?noop=true[>&idempotent=false&ONCE&KEY] | io.camelredlock.component.RedlockIdempotentRepository
+            sql-consume-failed | *sql:select 1?onConsume=a[&onConsumeFailed=b>] | Remove onConsumeFailed
+            sql-batch-complete | *sql:select 1?[onConsumeBatchComplete>onConsume]=a
+            mqtt-no-redelivery | *paho-mqtt5:a?cleanStart=false&qos=1&sessionExpiryInterval=60&[>manualAcksEnabled=true]
+            mqtt-qos-2 | *paho-mqtt5:a?cleanStart=false&manualAcksEnabled=true&sessionExpiryInterval=60&[>qos=1]
+            mqtt-session-ends | *paho-mqtt5:a?cleanStart=false&manualAcksEnabled=true&qos=1[>&sessionExpiryInterval=86400] | Set sessionExpiryInterval
+            quartz-first-firing | *[quartz:a?trigger.repeatCount=0>timer:a?repeatCount=1] | use timer: behind master:
+            repository-refused | file:{{folder}}?idempotentRepository=#once&KEY&[>readLock=idempotent]
+            file-name-as-key | file:{{folder}}?ONCE&[>KEY]
+            key-grows | file:{{folder}}?idempotentRepository=#once&KEY&readLock=[changed&idempotent=true>idempotent-changed&idempotent=false] | readLock=idempotent-changed and idempotent=false
+            pre-move-with-repository | file:{{folder}}?ONCE&KEY[&preMove=busy>] | Remove that option
+            finished-files-fill-poll | file:{{folder}}?ONCE&noop=true&idempotent=false&KEY&extendedAttributes=basic:size[&maxMessagesPerPoll=5>] | Remove maxMessagesPerPoll
+            one-member-takes-all | ftp://{{server}}/a?move=done&inProgressRepository=#once&[>maxMessagesPerPoll=5]
+            long-max-hold | ftp://{{server}}/a?noop=true&maxMessagesPerPoll=5&idempotentRepository=[#once>#brief] | Set maxHold
+            in-progress-with-noop | ftp://{{server}}/a?noop=true&maxMessagesPerPoll=5&[inProgressRepository>idempotentRepository]=#brief
+            """;
+
+    /** The same, for the components that only the module {@code sources} has. */
+    private static final String FURTHER_CONSUMERS = """
+            mail-without-peek | *imap://{{server}}?[peek=false>] | Remove peek=false
+            mybatis-on-consume | *mybatis:orders?[onConsume=mark>] | Mark the row in the last step
+            rabbitmq-gives-up | *spring-rabbitmq:a?prefetchCount=1[>&retry=#requeue] | org.springframework.amqp.rabbit.retry.ImmediateRequeueMessageRecoverer
+            rabbitmq-prefetches | *spring-rabbitmq:a?retry=#requeue&[>prefetchCount=1]
+            early-acknowledgement | *spring-rabbitmq:a?retry=#requeue&prefetchCount=1[&acknowledgeMode=NONE>] | Remove acknowledgeMode
+            s3-keeps-objects-in-progress | *aws2-s3:cases?amazonS3Client=#s3&[>inProgressRepository=#inProgress]
+            service-bus-dead-letter | *azure-servicebus:a?connectionString=RAW({{bus}})[&enableDeadLettering=true>] | Remove enableDeadLettering
+            early-acknowledgement | *azure-servicebus:a?connectionString=RAW({{bus}})&serviceBusReceiveMode=[RECEIVE_AND_DELETE>PEEK_LOCK]
+            pulsar-non-persistent | *pulsar:[non-persistent>persistent]://a/b/c | Use a persistent topic
+            """;
+
+    private static final Pattern CHANGE = Pattern.compile("\\[(.*)>(.*)]");
+    private static final String FOLDER = "file:{{folder}}";
+    private static final String KAFKA = "kafka:a?groupId=b&breakOnFirstError=true";
+    private static final String CRON = "quartz:a?cron=0+0+3+*+*+?";
+    private static final String LOCK = "redlock:order";
+    private static final String TICK = "redlock:report?operation=oncePerTick";
+    private static final String WAITS = "waitForTaskToComplete=Always&timeout=0";
+    private static final String OURS =
+            RedlockException.class.getName() + ".class, " + LeadershipLostException.class.getName() + ".class";
+
+    private final List<FindingCase> cases = new ArrayList<>();
+
+    private FindingCases() {
+        CONSUMERS.lines().forEach(line -> addConsumer(line, false));
+        FURTHER_CONSUMERS.lines().forEach(line -> addConsumer(line, true));
+        addHandlers();
+        addPollsAndSplits();
+        addSubscribers();
+        addLocks();
+        addLocksThatStayHeld();
+        addKeys();
+        addCalls();
+        addKamelets();
+        addPolicies();
+        addSchedules();
+    }
+
+    public static List<FindingCase> all() {
+        return List.copyOf(new FindingCases().cases);
+    }
+
+    private void add(String id, String advice, FindingCase.Routes routes) {
+        cases.add(new FindingCase(id, advice, false, routes));
+    }
+
+    private void addConsumer(String line, boolean needsFurtherComponent) {
+        String[] cells = line.replace("*", "master:orders:")
+                .replace("COMMITS", KafkaBroker.COMMITS_ITSELF)
+                .replace("ONCE", "readLock=idempotent&idempotentRepository=#once")
+                .replace("KEY", "idempotentKey=${file:name}-${file:size}-${file:modified}")
+                .split(" \\| ", -1);
+        String added = CHANGE.matcher(cells[1]).results().findAny().orElseThrow().group(2);
+        cases.add(new FindingCase(cells[0], cells.length > 2 ? cells[2] : added, needsFurtherComponent, (r, isCured) -> {
+            String uri = CHANGE.matcher(cells[1]).replaceAll(isCured ? "$2" : "$1");
+            r.from(uri.replaceFirst("[?&]$", "")).log("works");
+        }));
+    }
+
+    private void addHandlers() {
+        add("dead-letter-takes-item", "onException(" + OURS + ").handled(false)", (r, isCured) -> {
+            r.errorHandler(r.deadLetterChannel("log:dead"));
+            passOursOnIf(isCured, r);
+        });
+        add("on-exception-takes-item", "onException(" + OURS + ").handled(false)", (r, isCured) -> {
+            r.onException(Exception.class).handled(true).log("failed");
+            passOursOnIf(isCured, r);
+        });
+        add("do-catch-takes-item", "doCatch(" + OURS + ").rollback()", (r, isCured) -> {
+            TryDefinition block = led(r, "a", FOLDER).doTry().log("works");
+            if (isCured) {
+                block.doCatch(RedlockException.class, LeadershipLostException.class).rollback();
+            }
+            block.doCatch(Exception.class).log("failed");
+        });
+    }
+
+    private static void passOursOnIf(boolean isCured, RouteBuilder r) {
+        if (isCured) {
+            r.onException(RedlockException.class, LeadershipLostException.class).handled(false).log("comes again");
+        }
+        led(r, "a", FOLDER);
+    }
+
+    private void addPollsAndSplits() {
+        add("poll-move-failed", "Remove moveFailed", (r, isCured) ->
+                r.from("timer:a").to(TICK).pollEnrich(FOLDER + (isCured ? "" : "?moveFailed=bad")));
+        add("poll-pre-move", "Remove preMove", (r, isCured) ->
+                led(r, "a", "timer:a").poll(FOLDER + (isCured ? "" : "?preMove=busy")));
+        add("split-drops-parts", "continued(true)", (r, isCured) -> {
+            OnExceptionDefinition clause = r.onException(NumberFormatException.class);
+            (isCured ? clause.continued(true) : clause.handled(true)).to("log:rejected");
+            led(r, "a", FOLDER).split(r.body()).stopOnException().to("log:part");
+        });
+    }
+
+    private void addSubscribers() {
+        add("kafka-commits-at-stop", KafkaBroker.COMMITS_ITSELF, (r, isCured) ->
+                r.from(KAFKA + (isCured ? "&" + KafkaBroker.COMMITS_ITSELF : "")).to(LOCK));
+        add("kafka-batch-on-old-camel", "remove batching", (r, isCured) ->
+                r.from(KAFKA + "&" + KafkaBroker.COMMITS_ITSELF + "&batching=" + !isCured).to(LOCK));
+        add("mqtt-no-redelivery", "keeps this finding: acknowledge it", (r, isCured) ->
+                led(r, "a", "paho:a").routePolicy(TestRoutes.stopConsumerFirst()).to(isCured ? "jms:work" : "log:work"));
+        add("unsuspendable-consumer", RedlockLeadershipPolicy.class.getName() + " with stopConsumerFirst=true", (r, isCured) -> {
+            r.getContext().addEndpoint("unknown://feed", new SourceFindingsTest.Unknown());
+            led(r, "a", "unknown://feed").routePolicy(isCured ? TestRoutes.stopConsumerFirst() : new RedlockLeadershipPolicy());
+        });
+    }
+
+    private void addLocks() {
+        add("literal-lock-name", "?lockName=order-${body}", (r, isCured) ->
+                r.from("direct:a").to("redlock:" + (isCured ? "orders?lockName=" : "") + "order-${body}"));
+        add("option-in-lock-name", "Write &", (r, isCured) ->
+                r.from("direct:a").to("redlock:orders?lockName=${body}" + (isCured ? "&" : "?") + "timeout=2s"));
+        add("files-overtake", "synchronous=true", (r, isCured) ->
+                r.from(FOLDER + "?sortBy=file:name&synchronous=" + isCured).to(LOCK));
+        add("plain-adopt", "operation=adoptOrAcquire", (r, isCured) ->
+                r.from("jms:a?transacted=true").to(LOCK + "?operation=" + (isCured ? "adoptOrAcquire" : "adopt")));
+        add("short-hold-back", "Raise that time-out", (r, isCured) ->
+                r.from("jms:a?transacted=true&transactionTimeout=" + (isCured ? 600 : 2)).to(LOCK));
+        add("wait-in-transaction", "Lock first, and then call a direct: route", (r, isCured) -> {
+            r.bindToRegistry("transactions", new DataSourceTransactionManager(new DriverManagerDataSource()));
+            r.from(FOLDER).to(isCured ? LOCK : "log:a").to("direct:store");
+            r.from("direct:store").transacted().to(isCured ? "log:a" : LOCK);
+        });
+    }
+
+    private void addLocksThatStayHeld() {
+        add("resequence-keeps-lock", "Take it after that step", (r, isCured) ->
+                r.from("direct:a").to(isCured ? "log:a" : LOCK).resequence(r.body()).to(isCured ? LOCK : "log:a"));
+        add("discard-keeps-lock", RedlockPolicy.class.getName(), (r, isCured) ->
+                locked(r, isCured).to("seda:a?size=1&discardWhenFull=true"));
+        add("purge-keeps-lock", RedlockPolicy.class.getName(), (r, isCured) ->
+                locked(r, isCured).to("seda:a?purgeWhenStopping=true"));
+        add("pooled-split-keeps-lock", RedlockPolicy.class.getName(), (r, isCured) -> {
+            r.getContext().getCamelContextExtension().setProcessorExchangeFactory(new PooledProcessorExchangeFactory());
+            locked(r, isCured).split(r.body()).log("part");
+        });
+        add("pooled-exchanges", "the pooled factories that your code sets", (r, isCured) -> {
+            if (!isCured) {
+                r.getContext().getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
+            }
+            led(r, "a", "timer:a");
+        });
+    }
+
+    private static ProcessorDefinition<?> locked(RouteBuilder r, boolean byPolicy) {
+        RedlockPolicy block = new RedlockPolicy();
+        block.setResource("order");
+        return byPolicy ? r.from("direct:a").policy(block) : r.from("direct:a").to(LOCK);
+    }
+
+    private void addKeys() {
+        add("key-not-eager", "Remove that option", (r, isCured) ->
+                r.from("direct:a").idempotentConsumer(r.body()).idempotentRepository("once").eager(isCured).log("once"));
+        add("key-before-commit", "a component with a connection factory of its own", (r, isCured) -> {
+            r.getContext().addComponent("other", new JmsBroker().component());
+            r.from("jms:a?transacted=true").idempotentConsumer(r.body()).idempotentRepository("once").to(isCured ? "other:b" : "jms:b");
+        });
+        add("remote-move-behind-queue", "waitForTaskToComplete=Always", (r, isCured) ->
+                r.from("ftp://{{server}}/a?move=done&inProgressRepository=#once&maxMessagesPerPoll=5")
+                        .to("seda:a" + (isCured ? "?waitForTaskToComplete=Always" : "")));
+    }
+
+    private void addCalls() {
+        add("open-groups", "Set forceCompletionOnStop", (r, isCured) -> aggregate(led(r, "a", FOLDER), isCured));
+        add("called-open-groups", "Move the aggregator into that caller", (r, isCured) -> {
+            RouteDefinition caller = led(r, "a", FOLDER).to("direct:b");
+            RouteDefinition called = r.from("direct:b").log("called");
+            aggregate(isCured ? caller : called, isCured);
+        });
+        add("called-route-stops-first", "Give the policy only to the caller", (r, isCured) -> {
+            underPolicy(r, "a", "timer:a").to("direct:b");
+            (isCured ? r.from("direct:b") : underPolicy(r, "b", "direct:b")).log("called");
+        });
+        add("queue-outlasts-leader", WAITS, (r, isCured) -> {
+            led(r, "a", FOLDER).to("seda:b" + (isCured ? "?" + WAITS : ""));
+            r.from("seda:b").log("queued");
+        });
+        add("queue-stops-first", "Remove both policies, put master: on this route, and set " + WAITS, (r, isCured) -> {
+            (isCured ? led(r, "a", FOLDER) : underPolicy(r, "a", FOLDER)).to("seda:b" + (isCured ? "?" + WAITS : ""));
+            (isCured ? r.from("seda:b") : underPolicy(r, "b", "seda:b")).log("queued");
+        });
+        add("parallel-completion", "Remove its parallelProcessing", (r, isCured) ->
+                led(r, "a", FOLDER).onCompletion().parallelProcessing(!isCured).log("done"));
+    }
+
+    private static void aggregate(RouteDefinition route, boolean forcesCompletion) {
+        AggregateDefinition batch = route.aggregate(AggregationStrategies.groupedBody()).constant(1).completionSize(9);
+        (forcesCompletion ? batch.forceCompletionOnStop() : batch).log("batch");
+    }
+
+    private void addKamelets() {
+        String inside = "master: into the from of the Kamelet";
+        add("kamelet-behind-master", inside, (r, isCured) -> {
+            addSource(r, isCured);
+            (isCured ? r.from("kamelet:feed") : led(r, "a", "kamelet:feed")).log("works");
+        });
+        add("kamelet-runs-on-followers", inside, (r, isCured) -> {
+            addSource(r, isCured);
+            (isCured ? r.from("kamelet:feed") : underPolicy(r, "a", "kamelet:feed")).log("works");
+        });
+        add("stops-before-kamelet", "Remove the policy", (r, isCured) -> {
+            addSource(r, true);
+            (isCured ? r.from("kamelet:feed") : underPolicy(r, "a", "kamelet:feed")).log("works");
+        });
+        add("kamelet-stops-first", "use master: in place of a ClusteredRoutePolicyFactory", (r, isCured) -> {
+            if (!isCured) {
+                r.getContext().addRoutePolicyFactory(ClusteredRoutePolicyFactory.forNamespace("orders"));
+            }
+            r.routeTemplate("book").from("kamelet:source").log("booked");
+            (isCured ? led(r, "a", "timer:a") : r.from("timer:a")).to("kamelet:book");
+        });
+    }
+
+    private static void addSource(RouteBuilder r, boolean isClustered) {
+        r.routeTemplate("feed").from((isClustered ? "master:orders:" : "") + "timer:a").to("kamelet:sink");
+    }
+
+    private void addPolicies() {
+        add("inflight-policy-stops-master", "Remove the policy", (r, isCured) -> {
+            RouteDefinition route = led(r, "a", FOLDER);
+            (isCured ? route : route.routePolicy(new ThrottlingInflightRoutePolicy())).log("works");
+        });
+        add("exception-policy-stops-master", "into a circuitBreaker step", (r, isCured) -> {
+            RouteDefinition route = led(r, "a", FOLDER);
+            (isCured ? route.circuitBreaker() : route.routePolicy(new ThrottlingExceptionRoutePolicy(1, 1, 1, null))).log("works");
+        });
+        add("scheduled-policy-stops-master", "stop and start times", (r, isCured) -> {
+            CronScheduledRoutePolicy policy = new CronScheduledRoutePolicy();
+            Consumer<String> end = isCured ? policy::setRouteStopTime : policy::setRouteSuspendTime;
+            end.accept("0 0 3 1 1 ?");
+            led(r, "a", FOLDER).routePolicy(policy);
+        });
+        add("unchecked", "Add that service", (r, isCured) -> {
+            CamelContext camel = r.getContext();
+            if (!isCured) {
+                FileLockClusterService foreign = new FileLockClusterService();
+                foreign.setRoot(camel.resolvePropertyPlaceholders("{{folder}}"));
+                camel.removeService(camel.hasService(RedlockClusterService.class));
+                camel.addService(foreign);
+            }
+            led(r, "a", "timer:a");
+        });
+    }
+
+    private void addSchedules() {
+        add("quartz-old-ticks", "Remove the policy", (r, isCured) ->
+                (isCured ? r.from(CRON).to(TICK) : underPolicy(r, "a", CRON)).log("works"));
+        // Camel 4.14 cannot suspend Quartz, which is another finding unless the route defers its stop.
+        add("quartz-old-ticks", "Remove deleteJob=false", (r, isCured) ->
+                led(r, "a", CRON + (isCured ? "" : "&deleteJob=false")).shutdownRoute(ShutdownRoute.Defer));
+        add("quartz-clustered-store", "operation=oncePerTick", (r, isCured) -> {
+            r.getContext().getComponent("quartz", QuartzComponent.class).setProperties(new HashMap<>(Map.of(
+                    "org.quartz.threadPool.threadCount", "1", "org.quartz.jobStore.class", ClusteredStore.class.getName())));
+            (isCured ? r.from(CRON).to(TICK) : led(r, "a", CRON)).log("works");
+        });
+        add("job-label-is-namespace", "another label", (r, isCured) -> {
+            led(r, "a", "timer:a");
+            r.from("direct:b").to("redlock:" + (isCured ? "imports" : "orders") + "?operation=oncePerTick&period=24h&lockName=${body}");
+        });
+    }
+
+    /** Spares this table a database. {@code ClusteredQuartzIT} has a real store. */
+    public static final class ClusteredStore extends RAMJobStore {
+        @Override
+        public boolean isClustered() {
+            return true;
+        }
+    }
+}

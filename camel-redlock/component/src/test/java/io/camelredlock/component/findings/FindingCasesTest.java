@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.findings;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.internal.outline.FindingId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.processor.OnCompletionProcessor;
+import org.apache.camel.spi.ShutdownAware;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.io.ClassPathResource;
+
+/** Runs the table of cases. {@code FurtherFindingCasesIT} runs those whose component this module lacks. */
+@Tag("thorough")
+@Tag("camel-contract")
+final class FindingCasesTest {
+
+    private static final List<String> IDS = Stream.of(FindingId.values()).map(FindingId::toString).toList();
+
+    static Stream<FindingCase> cases() {
+        return FindingCases.all().stream().filter(each -> !each.needsFurtherComponent() && existsOnThisCamel(each.id()));
+    }
+
+    private static boolean existsOnThisCamel(String id) {
+        return switch (id) {
+            case "kafka-batch-on-old-camel" -> CamelContext.class.getPackage().getImplementationVersion().startsWith("4.14.");
+            case "parallel-completion" -> !ShutdownAware.class.isAssignableFrom(OnCompletionProcessor.class);
+            default -> true;
+        };
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void theCureEndsTheFinding(FindingCase each, @TempDir Path folder) throws Exception {
+        each.assertThatTheCureEndsIt(folder, camel -> {});
+    }
+
+    @Test
+    void eachIdHasACase() {
+        assertThat(FindingCases.all()).map(FindingCase::id).hasSameElementsAs(IDS);
+    }
+
+    /** Applications acknowledge findings by these names. A release adds its new ids to the list, and nothing removes one. */
+    @Test
+    void eachReleasedIdStays() throws IOException {
+        String released = new ClassPathResource("released-ids.txt", FindingCasesTest.class).getContentAsString(UTF_8);
+
+        assertThat(released.lines()).isNotEmpty().isSubsetOf(IDS);
+    }
+}
