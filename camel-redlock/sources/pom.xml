@@ -241,19 +241,11 @@
       <exclusions>
         <exclusion>
           <groupId>org.apache.pulsar</groupId>
-          <artifactId>*</artifactId>
+          <artifactId>pulsar-client-admin</artifactId>
         </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pulsar</groupId>
-      <artifactId>pulsar-client-api</artifactId>
-      <version>4.1.2</version>
-      <scope>test</scope>
-      <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>org.apache.pulsar</groupId>
+          <artifactId>bouncy-castle-bc</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

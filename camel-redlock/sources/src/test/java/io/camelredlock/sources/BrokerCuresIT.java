@@ -107,7 +107,7 @@ final class BrokerCuresIT {
                         .process(hangsBeforeQueue ? run::check : message -> {})
                         .convertBodyTo(String.class)
                         .to("jms:work");
-                run.addWork(r.from("jms:work?acknowledgementModeName=CLIENT_ACKNOWLEDGE"));
+                run.addWork(r.from("jms:work?" + JmsCuresIT.TRANSACTED));
             };
             run.sendingWith(item -> broker.publish("readings", item)).start(routes, "mqtt-no-redelivery").awaitSubscription();
 

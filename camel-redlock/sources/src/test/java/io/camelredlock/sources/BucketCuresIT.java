@@ -9,6 +9,7 @@ import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.UUID;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.RouteDefinition;
@@ -92,7 +93,7 @@ final class BucketCuresIT {
         run.send(1, CureRun.CUT - 1);
 
         run.start(r -> {
-            r.bindToRegistry("inProgress", new MemoryIdempotentRepository() {
+            r.bindToRegistry("inProgress", new MemoryIdempotentRepository(new HashMap<>()) {
                 @Override
                 public boolean add(String key) {
                     return true;
@@ -130,7 +131,7 @@ final class BucketCuresIT {
     private static final class ClearingRoute extends RouteBuilder {
         @Override
         public void configure() {
-            bindToRegistry("inProgress", new MemoryIdempotentRepository());
+            bindToRegistry("inProgress", MemoryIdempotentRepository.memoryIdempotentRepository(10000));
             from("redlock:orders").filter(body().isEqualTo("gained")).to("bean:inProgress?method=clear");
         }
     }

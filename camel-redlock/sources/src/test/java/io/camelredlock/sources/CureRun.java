@@ -189,7 +189,7 @@ final class CureRun implements AutoCloseable {
         Files.move(Files.writeString(folder.resolve(text), text), inbox.resolve(text));
     }
 
-    private List<String> rejected() {
+    List<String> rejected() {
         return Stream.ofNullable(folder.resolve("rejected").toFile().listFiles()).flatMap(Stream::of).map(Assertions::contentOf).toList();
     }
 

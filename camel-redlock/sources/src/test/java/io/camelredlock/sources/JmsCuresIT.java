@@ -37,15 +37,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 import org.springframework.jms.connection.CachingConnectionFactory;
 
-/** Runs the cures of early-acknowledgement and jms-topic-not-durable on Artemis. A bad message goes by its dead letter queue. */
+/** Runs the cures of early-acknowledgement and jms-topic-not-durable on Artemis. Its dead letters count as rejected. */
 @Tag("slow")
 @Tag("scenario")
 @Tag("sources")
 @Execution(ExecutionMode.CONCURRENT)
 final class JmsCuresIT {
 
+    private static final String DEFAULT = "acknowledgementModeName=AUTO_ACKNOWLEDGE";
     private static final String CLIENT = "acknowledgementModeName=CLIENT_ACKNOWLEDGE";
-    private static final String TRANSACTED = "transacted=true&lazyCreateTransactionManager=false";
+    static final String TRANSACTED = "transacted=true&lazyCreateTransactionManager=false";
 
     private final JmsBroker broker = new JmsBroker();
     private final CamelContext partner = new DefaultCamelContext();
@@ -76,25 +77,66 @@ final class JmsCuresIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "plain, jms, " + CLIENT, "pooled, jms, " + CLIENT, "caching, jms, " + CLIENT,
-        "plain, other, asyncConsumer=true&" + TRANSACTED
-    })
-    void aRouteThatAsksForRepliesLosesNothingButRepeatsARequest(String connections, String asker, String options) throws Exception {
+    @CsvSource({"plain, true", "pooled, false", "caching, false"})
+    void aTransactionLosesNothingAndGetsRepliesThroughAnotherFactory(String connections, boolean isAsync) throws Exception {
         sendingTo("jms:orders").startWithoutHandler(r -> {
             r.getContext().addComponent("other", component("plain"));
-            run.addWork(from(r, connections, "orders?" + options).to(ExchangePattern.InOut, asker + ":payments"));
+            run.addWork(from(r, connections, "orders?asyncConsumer=" + isAsync + "&" + TRANSACTED).to(ExchangePattern.InOut, "other:payments"));
         });
+
+        run.assertThatNothingIsLost();
+    }
+
+    @Test
+    void aRequestThatJoinsTheTransactionNeverLeaves() throws Exception {
+        sendingTo("jms:orders").startWithoutHandler(r ->
+                from(r, "plain", "orders?" + TRANSACTED).to(ExchangePattern.InOut, "jms:payments?requestTimeout=500&disableTimeToLive=true"));
+
+        run.send(1, 1);
+
+        await().atMost(PATIENCE).until(() -> run.rejected().contains("1") || !requests.isEmpty());
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aClientThatAcknowledgesGetsRepliesAndLosesNothingButRepeatsARequest() throws Exception {
+        sendingTo("jms:orders").start(r -> run.addWork(from(r, "plain", "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
 
         run.assertThatNothingIsLost();
 
         assertThat(requests).filteredOn(Integer.toString(CureRun.CUT)::equals).hasSizeGreaterThan(1);
     }
 
+    /** Artemis counts each recovery of a session as a delivery of the next prefetched message too. */
     @Test
-    void aDurableTopicLosesNothing() throws Exception {
+    void withoutAHandlerItsBadMessageTakesAGoodOneAlong() throws Exception {
+        partner.createProducerTemplate().sendBody("jms:orders", CureRun.BAD);
+        sendingTo("jms:orders").send(1, 2);
+
+        run.startWithoutHandler(r -> run.addWork(from(r, "plain", "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
+
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(run.rejected()).contains(CureRun.BAD, "1"));
+    }
+
+    /** The lost lease interrupts the recovery of the session, which then returns to its pool with the message. */
+    @ParameterizedTest
+    @ValueSource(strings = {"pooled", "caching"})
+    void itsPoolKeepsTheMessageOfALostLeaseUntilItCloses(String connections) throws Exception {
+        sendingTo("jms:orders").start(r -> run.addWork(from(r, connections, "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
+        run.loseLease();
+        assertThat(run.lost()).contains(CureRun.CUT);
+
+        run.first.close();
+        closers.remove().run();
+
+        run.awaitAll();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TRANSACTED, CLIENT})
+    void aDurableTopicLosesNothing(String cure) throws Exception {
         sendingTo("jms:topic:readings")
-                .startWithoutHandler(r -> run.addWork(from(r, "plain", "topic:readings?clientId=billing&durableSubscriptionName=readings&" + CLIENT)))
+                .start(r -> run.addWork(from(r, "plain", "topic:readings?clientId=billing&durableSubscriptionName=readings&" + cure)))
                 .awaitSubscription()
                 .assertThatNothingIsLost();
     }
@@ -102,7 +144,7 @@ final class JmsCuresIT {
     @Test
     void aLiveTopicLosesMessagesOnlyAtAChangeOfLeader() throws Exception {
         sendingTo("jms:topic:readings")
-                .startWithoutHandler(r -> run.addWork(from(r, "plain", "topic:readings?" + CLIENT)), "jms-topic-not-durable")
+                .start(r -> run.addWork(from(r, "plain", "topic:readings?" + TRANSACTED)), "jms-topic-not-durable")
                 .awaitSubscription()
                 .playCalmDay();
 
@@ -124,9 +166,9 @@ final class JmsCuresIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aCrashLosesTheMessageUnlessTheClientAcknowledgesIt(boolean isCured) throws Exception {
-        String queue = "orders" + (isCured ? "?" + CLIENT : "");
+    @ValueSource(strings = {DEFAULT, TRANSACTED, CLIENT})
+    void aCrashLosesTheMessageOnlyByDefault(String options) throws Exception {
+        String queue = "orders?" + options;
         Queue<String> printed = new ConcurrentLinkedQueue<>();
         try (RedisNodes redis = RedisNodes.start(1);
                 JvmProcess leader = JvmProcess.of(HangingLeader.class).arguments(redis.addresses(), address, queue).onLine(printed::add).start()) {
@@ -137,7 +179,7 @@ final class JmsCuresIT {
 
         run.start(r -> run.addWork(from(r, "plain", "orders?" + CLIENT)));
 
-        assertThat(run.lost().contains(CureRun.LAST)).isEqualTo(!isCured);
+        assertThat(run.lost().contains(CureRun.LAST)).isEqualTo(options.equals(DEFAULT));
     }
 
     /** A member in a JVM of its own, which never finishes its first message. */
@@ -176,7 +218,11 @@ final class JmsCuresIT {
         caching.setCacheConsumers(false); // as in Spring Boot
         JmsPoolConnectionFactory pooled = new JmsPoolConnectionFactory();
         pooled.setConnectionFactory(plain);
-        closers.addAll(List.of(caching::destroy, pooled::stop, plain::close));
+        closers.add(() -> {
+caching.destroy();
+pooled.stop();
+plain.close();
+});
         return JmsComponent.jmsComponent(
                 Map.<String, ConnectionFactory>of("plain", plain, "caching", caching, "pooled", pooled).get(connections));
     }

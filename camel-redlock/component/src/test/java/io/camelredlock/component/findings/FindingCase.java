@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
@@ -55,6 +56,7 @@ public record FindingCase(String id, String advice, boolean needsFurtherComponen
             camel.getRegistry().bind("jms", new JmsBroker().component());
             camel.getRegistry().bind("database", new DriverManagerDataSource());
             camel.getRegistry().bind("once", new RedlockIdempotentRepository("inbox"));
+            camel.getRegistry().bind("memory", new MemoryIdempotentRepository());
             camel.getRegistry().bind("brief", briefRepository());
             member.service.setClusterActions(true);
             equipment.accept(camel);

@@ -48,9 +48,10 @@ public final class FindingCases {
      */
     private static final String CONSUMERS = """
             early-acknowledgement | *jms:a?[>acknowledgementModeName=CLIENT_ACKNOWLEDGE]
-            early-acknowledgement | *jms:a?asyncConsumer=true&[>transacted=true&lazyCreateTransactionManager=false]
-            jms-topic-not-durable | *jms:topic:a?acknowledgementModeName=CLIENT_ACKNOWLEDGE[>&clientId=b&durableSubscriptionName=c] | Set clientId and durableSubscriptionName
-            queue-in-memory | *[seda:a>jms:a?acknowledgementModeName=CLIENT_ACKNOWLEDGE] | jms: with acknowledgementModeName=CLIENT_ACKNOWLEDGE
+            early-acknowledgement | *jms:a?asyncConsumer=true&[>TRANSACTED]
+            early-acknowledgement | *jms:a?[>TRANSACTED]
+            jms-topic-not-durable | *jms:topic:a?TRANSACTED[>&clientId=b&durableSubscriptionName=c] | Set clientId and durableSubscriptionName
+            queue-in-memory | *[seda:a>jms:a?TRANSACTED] | jms: with TRANSACTED
             kafka-skips-record | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS]
             kafka-repeats-poll | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS]
             kafka-loses-batch | *kafka:a?groupId=b&batching=true&[>breakOnFirstError=true&COMMITS]
@@ -58,7 +59,7 @@ public final class FindingCases {
             kafka-forgets-position | *kafka:a?breakOnFirstError=true&COMMITS&groupId=b[&seekTo=BEGINNING>] | no seekTo
             move-failed | *file:{{folder}}?[moveFailed=bad>] | Remove moveFailed
             pre-move | *file:{{folder}}?[preMove=busy>] | Remove preMove
-            read-lock-kept | *file:{{folder}}?readLock=idempotent[&readLockRemoveOnRollback=false>] | Remove readLockRemoveOnRollback=false
+            read-lock-kept | *file:{{folder}}?readLock=idempotent&idempotentRepository=#memory[&readLockRemoveOnRollback=false>] | Remove readLockRemoveOnRollback=false
             files-remembered-in-memory | *file:{{folder}}?[noop=true>move=done] | Move or delete the files
             files-remembered-in-memory | *file:{{folder}}?noop=true[>&idempotent=false&ONCE&KEY] | io.camelredlock.component.RedlockIdempotentRepository
             sql-consume-failed | *sql:select 1?onConsume=a[&onConsumeFailed=b>] | Remove onConsumeFailed
@@ -127,6 +128,7 @@ public final class FindingCases {
 
     private void addConsumer(String line, boolean needsFurtherComponent) {
         String[] cells = line.replace("*", "master:orders:")
+                .replace("TRANSACTED", "transacted=true&lazyCreateTransactionManager=false")
                 .replace("COMMITS", KafkaBroker.COMMITS_ITSELF)
                 .replace("ONCE", "readLock=idempotent&idempotentRepository=#once")
                 .replace("KEY", "idempotentKey=${file:name}-${file:size}-${file:modified}")

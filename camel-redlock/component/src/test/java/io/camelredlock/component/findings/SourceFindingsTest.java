@@ -202,6 +202,7 @@ final class SourceFindingsTest extends RoutesAtRest {
         KafkaComponent grouped = new KafkaComponent();
         grouped.getConfiguration().setGroupId("billing");
         member.context.addComponent("grouped", grouped);
+        member.context.addComponent("jms", new JmsBroker().component());
         member.context.getRegistry().bind("offsets", new MemoryStateRepository());
 
         assertThat(findingsOf(r -> {

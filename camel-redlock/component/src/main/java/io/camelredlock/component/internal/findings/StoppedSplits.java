@@ -38,8 +38,8 @@ final class StoppedSplits {
         if (!(source instanceof ScheduledPollEndpoint) || !ConsumerTable.profileOf(source).has(Trait.CAN_WAIT)) {
             return List.of();
         }
-        return SPLITTING_ROUTES.stepsFrom(outline.root()).stream()
-                .filter(route -> splitsIn(route).anyMatch(split -> losesRest(split, route)))
+        return outline.root().reach(SPLITTING_ROUTES::findsFrom).stream()
+                .filter(route -> route.is("route") && splitsIn(route).anyMatch(split -> losesRest(split, route)))
                 .map(route -> new Risk(
                         FindingId.SPLIT_DROPS_PARTS,
                         "can lose the rest of an item: the split in route '" + route.definition.getId() + "' has stopOnException,"

@@ -97,8 +97,9 @@ public final class ConsumerTable {
 
     private static final String BAD_RECORD =
             ". A bad record then holds up its partition, so write it to a folder with " + SET_ASIDE;
-    private static final String NO_REPLY =
-            ". A request that joins this transaction gets no reply, so send it through another connection factory";
+
+    /** Camel's own transaction manager would subscribe anew for each message, and so miss those of a topic. */
+    private static final String TRANSACTED = "transacted=true&lazyCreateTransactionManager=false on the consumer";
 
     /** With these options, Camel commits only the Kafka records that have succeeded. */
     private static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
@@ -157,9 +158,11 @@ public final class ConsumerTable {
                 || row.is("acknowledgementMode", CLIENT_ACKNOWLEDGE);
         // An acknowledgement would come before the end of an asynchronous route, and before the commit of a database.
         String cure = manager != null || row.is("asyncConsumer", true)
-                ? "Set transacted=true&lazyCreateTransactionManager=false on the consumer" + NO_REPLY
-                : "Set acknowledgementModeName=CLIENT_ACKNOWLEDGE on the consumer. A failed message then comes again, so"
-                        + " what the route has sent for it can repeat. Give the broker a dead letter queue for bad messages";
+                ? "Set " + TRANSACTED + ". A request that joins this transaction gets no reply, so send it through another connection factory"
+                : "If the route waits for a reply over JMS, which a transaction would hold up, set"
+                        + " acknowledgementModeName=CLIENT_ACKNOWLEDGE on the consumer. Its sends can then repeat, and on Artemis it needs"
+                        + " a handler for bad messages and connections that are neither pooled nor cached. For any other route, set " + TRANSACTED
+                        + ", and give the broker a dead letter queue";
         broker(row, acknowledgesLate, row.is("subscriptionDurable", true), cure);
     }
 
@@ -308,7 +311,8 @@ public final class ConsumerTable {
                 FindingId.S3_KEEPS_OBJECTS_IN_PROGRESS,
                 "counts the rest of a poll of S3 as in progress after its term has ended, so it leaves those objects unread"
                         + " when this member leads again",
-                "Set inProgressRepository=#inProgress, a bean of org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository,"
+                "Set inProgressRepository=#inProgress, a bean from"
+ + " org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository.memoryIdempotentRepository(10000),"
                         + " and clear that at each term with from(\"redlock:NAMESPACE\").filter(body().isEqualTo(\"gained\"))"
                         + ".to(\"bean:inProgress?method=clear\")");
     }

@@ -32,7 +32,7 @@ class ConsumerTableTest {
     private static final String CASES = """
             seda:a | CAN_WAIT IN_MEMORY PULLS_BACKLOG ||
             disruptor:a | CAN_WAIT IN_MEMORY ||
-            jms:a | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION || CLIENT_ACKNOWLEDGE
+            jms:a | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION || transacted=true
             jms:a?transacted=true | CAN_WAIT REDELIVERS ONE_MESSAGE_PER_TRANSACTION SHARES_SESSION ||
             jms:topic:a?transacted=true | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION SHARES_SESSION ||
             jms:a?transactionManager=database | CAN_WAIT OPENS_DATABASE ONE_MESSAGE_PER_TRANSACTION || transacted=true
