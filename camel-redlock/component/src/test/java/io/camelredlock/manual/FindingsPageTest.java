@@ -17,7 +17,8 @@ final class FindingsPageTest {
 
     @Test
     void eachIdHasOneSectionWithAHarmAndACure() {
-        assertThat(ManualPage.of("src-docs/reference/findings.md").find("(?m)^### `(.+)`\\n\\n(?:.+\\n)+\\n\\*\\*Cure:\\*\\* "))
+        assertThat(ManualPage.of("src-docs/reference/findings.md")
+                        .find("(?m)^### `(.+)`\\n\\n(?:.+\\n)+\\n\\*\\*Cure:\\*\\* "))
                 .containsExactlyInAnyOrderElementsOf(IDS);
     }
 

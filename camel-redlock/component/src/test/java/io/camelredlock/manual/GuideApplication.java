@@ -54,7 +54,8 @@ final class GuideApplication implements AutoCloseable {
         CamelContext camel = member.context;
         camel.getPropertiesComponent().addInitialProperty("inbox", inbox.toString());
         camel.getPropertiesComponent().addInitialProperty("rejected", rejected.toString());
-        camel.getPropertiesComponent().addInitialProperty("orders", "jms:orders?transacted=true&lazyCreateTransactionManager=false");
+        camel.getPropertiesComponent()
+                .addInitialProperty("orders", "jms:orders?transacted=true&lazyCreateTransactionManager=false");
         camel.getRegistry().bind("database", sql.getDataSource());
         camel.getRegistry().bind("check", (Processor) exchange -> {});
         Stream.of("importer", "work", "orders", "parcels", "store", "shop")

@@ -39,9 +39,11 @@ final class BrokerCuresIT {
 
     @Test
     void kafkaGoesOnAfterABadRecordAndLosesNoGoodOne() throws Exception {
-        try (KafkaBroker kafka = KafkaBroker.withDefaults(server); CureRun run = new CureRun(folder)) {
+        try (KafkaBroker kafka = KafkaBroker.withDefaults(server);
+                CureRun run = new CureRun(folder)) {
             kafka.create(List.of("orders"));
-            String uri = "kafka:orders?groupId=billing&brokers=" + kafka.address + "&breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF;
+            String uri = "kafka:orders?groupId=billing&brokers=" + kafka.address + "&breakOnFirstError=true&"
+                    + KafkaBroker.COMMITS_ITSELF;
 
             run.sendingWith(item -> kafka.send("orders", item))
                     .start(r -> run.addWork(r.from("master:orders:" + uri).routePolicy(new RedlockLeadershipPolicy())))
@@ -60,14 +62,16 @@ final class BrokerCuresIT {
                 LambdaRouteBuilder routes = r -> {
                     r.bindToRegistry("rabbit", connections);
                     r.bindToRegistry("requeue", requeue());
-                    run.addWork(r.from("master:orders:spring-rabbitmq:default?queues=orders&autoDeclare=false&retry=#requeue"
-                            + (prefetches ? "" : "&prefetchCount=1")));
+                    run.addWork(r.from(
+                            "master:orders:spring-rabbitmq:default?queues=orders&autoDeclare=false&retry=#requeue"
+                                    + (prefetches ? "" : "&prefetchCount=1")));
                 };
                 run.sendingWith(item -> rabbit.send("orders", item));
 
                 (prefetches ? run.start(routes, "rabbitmq-prefetches") : run.start(routes)).assertThatNothingIsLost();
 
-                assertThat(run.begunBesideSuccessor.stream().anyMatch(item -> item > CureRun.CUT)).isEqualTo(prefetches);
+                assertThat(run.begunBesideSuccessor.stream().anyMatch(item -> item > CureRun.CUT))
+                        .isEqualTo(prefetches);
             } finally {
                 connections.destroy();
             }
@@ -75,12 +79,15 @@ final class BrokerCuresIT {
     }
 
     static Object requeue() {
-        return RetryInterceptorBuilder.stateless().recoverer(new ImmediateRequeueMessageRecoverer()).build();
+        return RetryInterceptorBuilder.stateless()
+                .recoverer(new ImmediateRequeueMessageRecoverer())
+                .build();
     }
 
     @Test
     void mqtt5WithManualAcknowledgementsLosesNothing() throws Exception {
-        try (Mosquitto broker = new Mosquitto(server); CureRun run = new CureRun(folder)) {
+        try (Mosquitto broker = new Mosquitto(server);
+                CureRun run = new CureRun(folder)) {
             run.sendingWith(item -> broker.publish("readings", item)).start(r -> {
                 r.getContext().addComponent("paho-mqtt5", new Mqtt5Subscriber());
                 run.addWork(r.from("master:orders:paho-mqtt5:readings?clientId=billing&cleanStart=false&qos=1"
@@ -98,18 +105,22 @@ final class BrokerCuresIT {
     void mqtt3LosesOnlyWhatItHasNotForwarded(boolean hangsBeforeQueue) throws Exception {
         JmsBroker queue = new JmsBroker();
         queue.start();
-        try (Mosquitto broker = new Mosquitto(server); CureRun run = new CureRun(folder)) {
+        try (Mosquitto broker = new Mosquitto(server);
+                CureRun run = new CureRun(folder)) {
             LambdaRouteBuilder routes = r -> {
                 r.getContext().addComponent("paho", new Mqtt3Subscriber());
                 r.getContext().addComponent("jms", queue.component());
-                r.from("master:orders:paho:readings?clientId=billing&cleanSession=false&qos=1&brokerUrl=" + broker.url())
+                r.from("master:orders:paho:readings?clientId=billing&cleanSession=false&qos=1&brokerUrl="
+                                + broker.url())
                         .routePolicy(TestRoutes.stopConsumerFirst())
                         .process(hangsBeforeQueue ? run::check : message -> {})
                         .convertBodyTo(String.class)
                         .to("jms:work");
                 run.addWork(r.from("jms:work?" + JmsCuresIT.TRANSACTED));
             };
-            run.sendingWith(item -> broker.publish("readings", item)).start(routes, "mqtt-no-redelivery").awaitSubscription();
+            run.sendingWith(item -> broker.publish("readings", item))
+                    .start(routes, "mqtt-no-redelivery")
+                    .awaitSubscription();
 
             if (hangsBeforeQueue) {
                 run.send(CureRun.CUT, CureRun.LAST);

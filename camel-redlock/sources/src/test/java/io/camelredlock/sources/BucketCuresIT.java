@@ -79,7 +79,8 @@ final class BucketCuresIT {
 
     @Test
     void withoutTheCureItLeavesTheRestOfItsPoll() throws Exception {
-        run.start(r -> addPoller(r, "", "plain"), "s3-keeps-objects-in-progress").playCalmDay();
+        run.start(r -> addPoller(r, "", "plain"), "s3-keeps-objects-in-progress")
+                .playCalmDay();
 
         loseSecondTermAndReturn();
 
@@ -109,11 +110,12 @@ final class BucketCuresIT {
         r.bindToRegistry("s3", client);
         RouteDefinition route = r.from("master:orders:aws2-s3:" + bucket + "?amazonS3Client=#s3" + options)
                 .routePolicy(new RedlockLeadershipPolicy());
-        run.addWork(switch (shape) {
-            case "threads" -> route.threads(1, 1);
-            case "lock" -> route.to("redlock:stock");
-            default -> route;
-        });
+        run.addWork(
+                switch (shape) {
+                    case "threads" -> route.threads(1, 1);
+                    case "lock" -> route.to("redlock:stock");
+                    default -> route;
+                });
     }
 
     /** Camel happens to clear its repository after the first term. The second begins with one poll of all objects. */

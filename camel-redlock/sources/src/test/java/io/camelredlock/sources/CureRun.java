@@ -84,25 +84,34 @@ final class CureRun implements AutoCloseable {
         for (TestMember member : List.of(first, second)) {
             member.service.setClusterId("cures");
             member.context.getPropertiesComponent().addInitialProperty("inbox", inbox.toString());
-            member.context.getPropertiesComponent().addInitialProperty("rejected", folder.resolve("rejected").toString());
+            member.context
+                    .getPropertiesComponent()
+                    .addInitialProperty("rejected", folder.resolve("rejected").toString());
             member.route(TestRoutes.of(routes)).start();
             await("the first leader").atMost(PATIENCE).until(() -> first.service.isLeader("orders"));
         }
-        assertThat(new RedlockAdmin(first.context, null, "a test").findings()).map(RouteFinding::id).containsExactly(findings);
+        assertThat(new RedlockAdmin(first.context, null, "a test").findings())
+                .map(RouteFinding::id)
+                .containsExactly(findings);
         return this;
     }
 
     /** Adds a slow step that fails for a bad item, and one that stores a good item. */
     void addWork(ProcessorDefinition<?> route) {
-        route.process(this::check).process(exchange -> stored.add(exchange.getMessage().getBody(Integer.class)));
+        route.process(this::check)
+                .process(exchange -> stored.add(exchange.getMessage().getBody(Integer.class)));
     }
 
     void check(Exchange exchange) throws InterruptedException {
         Message message = exchange.getMessage();
-        String text = message.getBody() instanceof Map<?, ?> row ? String.valueOf(row.get("item")) : message.getBody(String.class);
+        String text = message.getBody() instanceof Map<?, ?> row
+                ? String.valueOf(row.get("item"))
+                : message.getBody(String.class);
         message.setBody("half converted");
         int item = Integer.parseInt(text);
-        if (exchange.getContext().equals(first.context) && second.context.isStarted() && second.service.isLeader("orders")) {
+        if (exchange.getContext().equals(first.context)
+                && second.context.isStarted()
+                && second.service.isLeader("orders")) {
             begunBesideSuccessor.add(item);
         }
         if (item == CUT && !hangs.getAndSet(true)) {
@@ -124,17 +133,22 @@ final class CureRun implements AutoCloseable {
 
     /** A topic keeps nothing before its first subscription, so this sends the item 0 until one arrives. */
     CureRun awaitSubscription() {
-        await("a subscription").atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
-            send(0, 0);
-            return stored.contains(0);
-        });
+        await("a subscription")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> {
+                    send(0, 0);
+                    return stored.contains(0);
+                });
         return this;
     }
 
     void playCalmDay() {
         send(1, CUT - 2);
-        await().atMost(PATIENCE).untilAsserted(() ->
-                assertThat(stored).filteredOn(item -> item > 0).containsExactlyInAnyOrderElementsOf(items(1, CUT - 2)));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(stored)
+                        .filteredOn(item -> item > 0)
+                        .containsExactlyInAnyOrderElementsOf(items(1, CUT - 2)));
     }
 
     void playBadItem() {
@@ -170,10 +184,13 @@ final class CureRun implements AutoCloseable {
     /** Returns what a route that keeps its order has lost, once a later item has passed it. */
     List<Integer> lost() {
         AtomicInteger later = new AtomicInteger(LAST);
-        await("a later item").atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
-            sender.accept(Integer.toString(later.incrementAndGet()));
-            return stored.stream().anyMatch(item -> item > LAST);
-        });
+        await("a later item")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    sender.accept(Integer.toString(later.incrementAndGet()));
+                    return stored.stream().anyMatch(item -> item > LAST);
+                });
         return items(CUT, LAST).stream().filter(item -> !stored.contains(item)).toList();
     }
 
@@ -190,14 +207,18 @@ final class CureRun implements AutoCloseable {
     }
 
     List<String> rejected() {
-        return Stream.ofNullable(folder.resolve("rejected").toFile().listFiles()).flatMap(Stream::of).map(Assertions::contentOf).toList();
+        return Stream.ofNullable(folder.resolve("rejected").toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(Assertions::contentOf)
+                .toList();
     }
 
     @Override
     public void close() {
         endOfHang.complete(null);
         linksOfFirst.heal();
-        try (redis; second) {
+        try (redis;
+                second) {
             first.close();
         }
     }

@@ -28,7 +28,8 @@ final class FurtherFindingCasesIT {
 
     @Test
     void eachCureEndsItsFinding(@TempDir Path folder) throws IOException {
-        try (S3Server server = new S3Server(folder); S3Client client = server.newClient()) {
+        try (S3Server server = new S3Server(folder);
+                S3Client client = server.newClient()) {
             server.create("cases");
 
             assertThat(FindingCases.all())
@@ -46,7 +47,10 @@ final class FurtherFindingCasesIT {
         camel.getRegistry().bind("inProgress", new MemoryIdempotentRepository());
         camel.getRegistry().bind("requeue", BrokerCuresIT.requeue());
         camel.getRegistry().bind("rabbit", new CachingConnectionFactory(URI.create("amqp://" + DeadNodes.dead(2))));
-        camel.getPropertiesComponent().addInitialProperty("bus",
-                "Endpoint=sb://" + DeadNodes.dead(2) + ";SharedAccessKeyName=test;SharedAccessKey=test;UseDevelopmentEmulator=true");
+        camel.getPropertiesComponent()
+                .addInitialProperty(
+                        "bus",
+                        "Endpoint=sb://" + DeadNodes.dead(2)
+                                + ";SharedAccessKeyName=test;SharedAccessKey=test;UseDevelopmentEmulator=true");
     }
 }

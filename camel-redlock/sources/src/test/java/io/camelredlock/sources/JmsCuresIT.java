@@ -13,7 +13,6 @@ import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNodes;
 import jakarta.jms.ConnectionFactory;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -63,7 +62,8 @@ final class JmsCuresIT {
         partner.addComponent("jms", broker.component());
         RouteBuilder.addRoutes(partner, r -> {
             r.from("jms:DLQ").to("file:" + folder.resolve("rejected"));
-            r.from("jms:payments").process(request -> requests.add(request.getMessage().getBody(String.class)));
+            r.from("jms:payments")
+                    .process(request -> requests.add(request.getMessage().getBody(String.class)));
         });
         partner.start();
     }
@@ -78,10 +78,12 @@ final class JmsCuresIT {
 
     @ParameterizedTest
     @CsvSource({"plain, true", "pooled, false", "caching, false"})
-    void aTransactionLosesNothingAndGetsRepliesThroughAnotherFactory(String connections, boolean isAsync) throws Exception {
+    void aTransactionLosesNothingAndGetsRepliesThroughAnotherFactory(String connections, boolean isAsync)
+            throws Exception {
         sendingTo("jms:orders").startWithoutHandler(r -> {
             r.getContext().addComponent("other", component("plain"));
-            run.addWork(from(r, connections, "orders?asyncConsumer=" + isAsync + "&" + TRANSACTED).to(ExchangePattern.InOut, "other:payments"));
+            run.addWork(from(r, connections, "orders?asyncConsumer=" + isAsync + "&" + TRANSACTED)
+                    .to(ExchangePattern.InOut, "other:payments"));
         });
 
         run.assertThatNothingIsLost();
@@ -89,8 +91,9 @@ final class JmsCuresIT {
 
     @Test
     void aRequestThatJoinsTheTransactionNeverLeaves() throws Exception {
-        sendingTo("jms:orders").startWithoutHandler(r ->
-                from(r, "plain", "orders?" + TRANSACTED).to(ExchangePattern.InOut, "jms:payments?requestTimeout=500&disableTimeToLive=true"));
+        sendingTo("jms:orders")
+                .startWithoutHandler(r -> from(r, "plain", "orders?" + TRANSACTED)
+                        .to(ExchangePattern.InOut, "jms:payments?requestTimeout=500&disableTimeToLive=true"));
 
         run.send(1, 1);
 
@@ -100,7 +103,9 @@ final class JmsCuresIT {
 
     @Test
     void aClientThatAcknowledgesGetsRepliesAndLosesNothingButRepeatsARequest() throws Exception {
-        sendingTo("jms:orders").start(r -> run.addWork(from(r, "plain", "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
+        sendingTo("jms:orders")
+                .start(r ->
+                        run.addWork(from(r, "plain", "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
 
         run.assertThatNothingIsLost();
 
@@ -113,7 +118,8 @@ final class JmsCuresIT {
         partner.createProducerTemplate().sendBody("jms:orders", CureRun.BAD);
         sendingTo("jms:orders").send(1, 2);
 
-        run.startWithoutHandler(r -> run.addWork(from(r, "plain", "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
+        run.startWithoutHandler(
+                r -> run.addWork(from(r, "plain", "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
 
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(run.rejected()).contains(CureRun.BAD, "1"));
     }
@@ -122,7 +128,9 @@ final class JmsCuresIT {
     @ParameterizedTest
     @ValueSource(strings = {"pooled", "caching"})
     void itsPoolKeepsTheMessageOfALostLeaseUntilItCloses(String connections) throws Exception {
-        sendingTo("jms:orders").start(r -> run.addWork(from(r, connections, "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
+        sendingTo("jms:orders")
+                .start(r -> run.addWork(
+                        from(r, connections, "orders?" + CLIENT).to(ExchangePattern.InOut, "jms:payments")));
         run.loseLease();
         assertThat(run.lost()).contains(CureRun.CUT);
 
@@ -136,7 +144,8 @@ final class JmsCuresIT {
     @ValueSource(strings = {TRANSACTED, CLIENT})
     void aDurableTopicLosesNothing(String cure) throws Exception {
         sendingTo("jms:topic:readings")
-                .start(r -> run.addWork(from(r, "plain", "topic:readings?clientId=billing&durableSubscriptionName=readings&" + cure)))
+                .start(r -> run.addWork(
+                        from(r, "plain", "topic:readings?clientId=billing&durableSubscriptionName=readings&" + cure)))
                 .awaitSubscription()
                 .assertThatNothingIsLost();
     }
@@ -157,7 +166,8 @@ final class JmsCuresIT {
     @Test
     void camelsOwnTransactionManagerSubscribesAnewForEachMessage() throws Exception {
         sendingTo("jms:topic:readings")
-                .startWithoutHandler(r -> run.addWork(from(r, "plain", "topic:readings?transacted=true")), "jms-topic-not-durable")
+                .startWithoutHandler(
+                        r -> run.addWork(from(r, "plain", "topic:readings?transacted=true")), "jms-topic-not-durable")
                 .awaitSubscription();
 
         run.send(CureRun.CUT + 1, CureRun.LAST);
@@ -171,7 +181,10 @@ final class JmsCuresIT {
         String queue = "orders?" + options;
         Queue<String> printed = new ConcurrentLinkedQueue<>();
         try (RedisNodes redis = RedisNodes.start(1);
-                JvmProcess leader = JvmProcess.of(HangingLeader.class).arguments(redis.addresses(), address, queue).onLine(printed::add).start()) {
+                JvmProcess leader = JvmProcess.of(HangingLeader.class)
+                        .arguments(redis.addresses(), address, queue)
+                        .onLine(printed::add)
+                        .start()) {
             sendingTo("jms:orders").send(CureRun.LAST, CureRun.LAST);
             await().atMost(PATIENCE).until(() -> printed.contains(HangingLeader.HANGS));
             leader.kill();
@@ -192,10 +205,11 @@ final class JmsCuresIT {
         public static void main(String[] arguments) throws Exception {
             TestMember member = TestMember.of(arguments[0], "doomed");
             member.context.addComponent("jms", JmsComponent.jmsComponent(new ActiveMQConnectionFactory(arguments[1])));
-            member.route(TestRoutes.of(r -> r.from("master:orders:jms:" + arguments[2]).process(message -> {
-                        System.out.println(HANGS);
-                        Thread.currentThread().join();
-                    })))
+            member.route(TestRoutes.of(
+                            r -> r.from("master:orders:jms:" + arguments[2]).process(message -> {
+                                System.out.println(HANGS);
+                                Thread.currentThread().join();
+                            })))
                     .start();
             Thread.currentThread().join();
         }
@@ -219,11 +233,12 @@ final class JmsCuresIT {
         JmsPoolConnectionFactory pooled = new JmsPoolConnectionFactory();
         pooled.setConnectionFactory(plain);
         closers.add(() -> {
-caching.destroy();
-pooled.stop();
-plain.close();
-});
+            caching.destroy();
+            pooled.stop();
+            plain.close();
+        });
         return JmsComponent.jmsComponent(
-                Map.<String, ConnectionFactory>of("plain", plain, "caching", caching, "pooled", pooled).get(connections));
+                Map.<String, ConnectionFactory>of("plain", plain, "caching", caching, "pooled", pooled)
+                        .get(connections));
     }
 }

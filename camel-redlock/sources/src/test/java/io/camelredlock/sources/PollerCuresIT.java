@@ -54,8 +54,12 @@ final class PollerCuresIT {
 
     /** The cures of move-failed, pre-move and files-remembered-in-memory lead to these options. */
     @ParameterizedTest
-    @ValueSource(strings = {"delete=true", "move=done",
-        "noop=true&idempotent=false&readLock=idempotent&idempotentRepository=#once&idempotentKey=${file:name}-${file:size}-${file:modified}"})
+    @ValueSource(
+            strings = {
+                "delete=true",
+                "move=done",
+                "noop=true&idempotent=false&readLock=idempotent&idempotentRepository=#once&idempotentKey=${file:name}-${file:size}-${file:modified}"
+            })
     void aFolderLosesAndRepeatsNoFile(String options) throws Exception {
         run.start(r -> {
             r.bindToRegistry("once", new RedlockIdempotentRepository("inbox"));
@@ -102,7 +106,8 @@ final class PollerCuresIT {
             route.aggregate(r.constant(1), AggregationStrategies.groupedBody())
                     .completionSize(1_000)
                     .forceCompletionOnStop()
-                    .process(group -> completed.addAll((List<?>) group.getMessage().getBody()));
+                    .process(group ->
+                            completed.addAll((List<?>) group.getMessage().getBody()));
         });
         run.playCalmDay();
         run.playBadItem();
@@ -125,7 +130,9 @@ final class PollerCuresIT {
                     .setVariable("file", r.body())
                     .doTry();
             run.addWork(block);
-            block.doCatch(NumberFormatException.class).setBody(r.variable("file")).to("file:{{rejected}}");
+            block.doCatch(NumberFormatException.class)
+                    .setBody(r.variable("file"))
+                    .to("file:{{rejected}}");
         });
 
         run.assertThatNothingIsLost();
@@ -136,15 +143,20 @@ final class PollerCuresIT {
         DataSource database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
         JdbcTemplate sql = new JdbcTemplate(database);
         sql.execute("create table orders (item varchar)");
-        run.sendingWith(item -> sql.update("insert into orders values (?)", item)).start(r -> {
-            r.bindToRegistry("database", database);
-            List<ProcessorDefinition<?>> handler = r.getRouteCollection().getOnExceptions().get(0).getOutputs();
-            handler.add(0, new ConvertBodyDefinition(String.class));
-            run.addWork(r.from("master:orders:sql:select * from orders?onConsume=delete from orders where item = :#item"));
-        });
+        run.sendingWith(item -> sql.update("insert into orders values (?)", item))
+                .start(r -> {
+                    r.bindToRegistry("database", database);
+                    List<ProcessorDefinition<?>> handler =
+                            r.getRouteCollection().getOnExceptions().get(0).getOutputs();
+                    handler.add(0, new ConvertBodyDefinition(String.class));
+                    run.addWork(r.from(
+                            "master:orders:sql:select * from orders?onConsume=delete from orders where item = :#item"));
+                });
 
         run.assertThatNothingIsLost();
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(sql.queryForList("select * from orders")).isEmpty());
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(sql.queryForList("select * from orders")).isEmpty());
     }
 }

@@ -63,11 +63,14 @@ final class PropertyCheckAutoConfiguration {
                 .forEach(name -> LOG.warn(
                         "{} has no effect. Write {} instead, unless your own code reads it",
                         name,
-                        UnknownOption.meansAcknowledged(name) ? UnknownOption.ACKNOWLEDGED : withLongPrefix(name, word)));
+                        UnknownOption.meansAcknowledged(name)
+                                ? UnknownOption.ACKNOWLEDGED
+                                : withLongPrefix(name, word)));
     }
 
     private static String withLongPrefix(String name, String word) {
-        return name.replaceFirst("(?i)^camel(.)", "$0" + (name.startsWith("CAMEL") ? word.toUpperCase(Locale.ROOT) : word) + "$1");
+        return name.replaceFirst(
+                "(?i)^camel(.)", "$0" + (name.startsWith("CAMEL") ? word.toUpperCase(Locale.ROOT) : word) + "$1");
     }
 
     /** A configurer warns of a name that it does not know, and names the nearest option. */

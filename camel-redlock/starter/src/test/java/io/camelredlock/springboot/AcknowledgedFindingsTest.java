@@ -59,7 +59,8 @@ final class AcknowledgedFindingsTest {
                     .containsExactly("pre-move");
             assertThat(ActuatorClient.first(overview, "findings"))
                     .containsAllEntriesOf(Map.of("id", "pre-move", "routeId", "returns"))
-                    .hasEntrySatisfying("cure", cure -> assertThat(cure).asString().startsWith("Remove preMove"));
+                    .hasEntrySatisfying(
+                            "cure", cure -> assertThat(cure).asString().startsWith("Remove preMove"));
             assertThat(overview.<List<Object>>getCollection("acknowledged")).hasSize(7);
         }
     }

@@ -75,9 +75,16 @@ final class PropertyCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"camel.redlock.acknowledge.inbox", "camel.redlock.aknowledged.inbox", "camel.redlock.acknowledged", "camel.cluster.redlock.acknowledged.inbox"})
+    @CsvSource({
+        "camel.redlock.acknowledge.inbox",
+        "camel.redlock.aknowledged.inbox",
+        "camel.redlock.acknowledged",
+        "camel.cluster.redlock.acknowledged.inbox"
+    })
     void aSlipInAnAcknowledgementIsSentToItsOwnPrefix(String typed, CapturedOutput log) {
-        application.withPropertyValues(typed + "=pre-move").run(context -> assertThat(context).hasNotFailed());
+        application
+                .withPropertyValues(typed + "=pre-move")
+                .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(log.getAll()).containsPattern(typed + " .* camel.redlock.acknowledged.ROUTE");
     }

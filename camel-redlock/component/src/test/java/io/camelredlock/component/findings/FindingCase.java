@@ -45,7 +45,8 @@ public record FindingCase(String id, String advice, boolean needsFurtherComponen
                 .isEqualTo(advice.contains("acknowledge it") ? List.of(id) : List.of());
     }
 
-    private List<RouteFinding> findings(boolean isCured, Path folder, Consumer<CamelContext> equipment) throws Exception {
+    private List<RouteFinding> findings(boolean isCured, Path folder, Consumer<CamelContext> equipment)
+            throws Exception {
         // Quartz shares a scheduler among the contexts of one name.
         try (TestMember member = TestMember.of(DeadNodes.dead(1), "case-" + MEMBERS.incrementAndGet())) {
             CamelContext camel = member.context;

@@ -33,6 +33,8 @@ import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.TryDefinition;
 import org.apache.camel.routepolicy.quartz.CronScheduledRoutePolicy;
+import org.apache.camel.support.PluginHelper;
+import org.apache.camel.support.ResourceHelper;
 import org.apache.camel.throttling.ThrottlingExceptionRoutePolicy;
 import org.apache.camel.throttling.ThrottlingInflightRoutePolicy;
 import org.quartz.simpl.RAMJobStore;
@@ -133,11 +135,13 @@ public final class FindingCases {
                 .replace("ONCE", "readLock=idempotent&idempotentRepository=#once")
                 .replace("KEY", "idempotentKey=${file:name}-${file:size}-${file:modified}")
                 .split(" \\| ", -1);
-        String added = CHANGE.matcher(cells[1]).results().findAny().orElseThrow().group(2);
-        cases.add(new FindingCase(cells[0], cells.length > 2 ? cells[2] : added, needsFurtherComponent, (r, isCured) -> {
-            String uri = CHANGE.matcher(cells[1]).replaceAll(isCured ? "$2" : "$1");
-            r.from(uri.replaceFirst("[?&]$", "")).log("works");
-        }));
+        String added =
+                CHANGE.matcher(cells[1]).results().findAny().orElseThrow().group(2);
+        cases.add(new FindingCase(
+                cells[0], cells.length > 2 ? cells[2] : added, needsFurtherComponent, (r, isCured) -> {
+                    String uri = CHANGE.matcher(cells[1]).replaceAll(isCured ? "$2" : "$1");
+                    r.from(uri.replaceFirst("[?&]$", "")).log("works");
+                }));
     }
 
     private void addHandlers() {
@@ -149,27 +153,44 @@ public final class FindingCases {
             r.onException(Exception.class).handled(true).log("failed");
             passOursOnIf(isCured, r);
         });
+        add("on-exception-takes-item", OURS, FindingCases::addHandlerInYaml);
         add("do-catch-takes-item", "doCatch(" + OURS + ").rollback()", (r, isCured) -> {
             TryDefinition block = led(r, "a", FOLDER).doTry().log("works");
             if (isCured) {
-                block.doCatch(RedlockException.class, LeadershipLostException.class).rollback();
+                block.doCatch(RedlockException.class, LeadershipLostException.class)
+                        .rollback();
             }
             block.doCatch(Exception.class).log("failed");
         });
     }
 
+    /** YAML has no imports, so it needs the names of the classes as the cure prints them. */
+    private static void addHandlerInYaml(RouteBuilder r, boolean isCured) throws Exception {
+        String handler = "- onException: {exception: [%s], handled: {constant: '%s'}, steps: [{log: failed}]}\n";
+        String yaml = (isCured ? handler.formatted(OURS.replace(".class", ""), false) : "")
+                + handler.formatted(Exception.class.getName(), true)
+                + "- from: {uri: 'master:orders:" + FOLDER + "', steps: [{log: works}]}";
+        PluginHelper.getRoutesLoader(r.getContext()).loadRoutes(ResourceHelper.fromString("routes.yaml", yaml));
+    }
+
     private static void passOursOnIf(boolean isCured, RouteBuilder r) {
         if (isCured) {
-            r.onException(RedlockException.class, LeadershipLostException.class).handled(false).log("comes again");
+            r.onException(RedlockException.class, LeadershipLostException.class)
+                    .handled(false)
+                    .log("comes again");
         }
         led(r, "a", FOLDER);
     }
 
     private void addPollsAndSplits() {
-        add("poll-move-failed", "Remove moveFailed", (r, isCured) ->
-                r.from("timer:a").to(TICK).pollEnrich(FOLDER + (isCured ? "" : "?moveFailed=bad")));
-        add("poll-pre-move", "Remove preMove", (r, isCured) ->
-                led(r, "a", "timer:a").poll(FOLDER + (isCured ? "" : "?preMove=busy")));
+        add(
+                "poll-move-failed",
+                "Remove moveFailed",
+                (r, isCured) -> r.from("timer:a").to(TICK).pollEnrich(FOLDER + (isCured ? "" : "?moveFailed=bad")));
+        add(
+                "poll-pre-move",
+                "Remove preMove",
+                (r, isCured) -> led(r, "a", "timer:a").poll(FOLDER + (isCured ? "" : "?preMove=busy")));
         add("split-drops-parts", "continued(true)", (r, isCured) -> {
             OnExceptionDefinition clause = r.onException(NumberFormatException.class);
             (isCured ? clause.continued(true) : clause.handled(true)).to("log:rejected");
@@ -178,29 +199,58 @@ public final class FindingCases {
     }
 
     private void addSubscribers() {
-        add("kafka-commits-at-stop", KafkaBroker.COMMITS_ITSELF, (r, isCured) ->
-                r.from(KAFKA + (isCured ? "&" + KafkaBroker.COMMITS_ITSELF : "")).to(LOCK));
-        add("kafka-batch-on-old-camel", "remove batching", (r, isCured) ->
-                r.from(KAFKA + "&" + KafkaBroker.COMMITS_ITSELF + "&batching=" + !isCured).to(LOCK));
-        add("mqtt-no-redelivery", "keeps this finding: acknowledge it", (r, isCured) ->
-                led(r, "a", "paho:a").routePolicy(TestRoutes.stopConsumerFirst()).to(isCured ? "jms:work" : "log:work"));
-        add("unsuspendable-consumer", RedlockLeadershipPolicy.class.getName() + " with stopConsumerFirst=true", (r, isCured) -> {
-            r.getContext().addEndpoint("unknown://feed", new SourceFindingsTest.Unknown());
-            led(r, "a", "unknown://feed").routePolicy(isCured ? TestRoutes.stopConsumerFirst() : new RedlockLeadershipPolicy());
-        });
+        add(
+                "kafka-commits-at-stop",
+                KafkaBroker.COMMITS_ITSELF,
+                (r, isCured) -> r.from(KAFKA + (isCured ? "&" + KafkaBroker.COMMITS_ITSELF : ""))
+                        .to(LOCK));
+        add(
+                "kafka-batch-on-old-camel",
+                "remove batching",
+                (r, isCured) -> r.from(KAFKA + "&" + KafkaBroker.COMMITS_ITSELF + "&batching=" + !isCured)
+                        .to(LOCK));
+        add(
+                "mqtt-no-redelivery",
+                "keeps this finding: acknowledge it",
+                (r, isCured) -> led(r, "a", "paho:a")
+                        .routePolicy(TestRoutes.stopConsumerFirst())
+                        .to(isCured ? "jms:work" : "log:work"));
+        add(
+                "unsuspendable-consumer",
+                RedlockLeadershipPolicy.class.getName() + " with stopConsumerFirst=true",
+                (r, isCured) -> {
+                    r.getContext().addEndpoint("unknown://feed", new SourceFindingsTest.Unknown());
+                    led(r, "a", "unknown://feed")
+                            .routePolicy(isCured ? TestRoutes.stopConsumerFirst() : new RedlockLeadershipPolicy());
+                });
     }
 
     private void addLocks() {
-        add("literal-lock-name", "?lockName=order-${body}", (r, isCured) ->
-                r.from("direct:a").to("redlock:" + (isCured ? "orders?lockName=" : "") + "order-${body}"));
-        add("option-in-lock-name", "Write &", (r, isCured) ->
-                r.from("direct:a").to("redlock:orders?lockName=${body}" + (isCured ? "&" : "?") + "timeout=2s"));
-        add("files-overtake", "synchronous=true", (r, isCured) ->
-                r.from(FOLDER + "?sortBy=file:name&synchronous=" + isCured).to(LOCK));
-        add("plain-adopt", "operation=adoptOrAcquire", (r, isCured) ->
-                r.from("jms:a?transacted=true").to(LOCK + "?operation=" + (isCured ? "adoptOrAcquire" : "adopt")));
-        add("short-hold-back", "Raise that time-out", (r, isCured) ->
-                r.from("jms:a?transacted=true&transactionTimeout=" + (isCured ? 600 : 2)).to(LOCK));
+        add(
+                "literal-lock-name",
+                "?lockName=order-${body}",
+                (r, isCured) ->
+                        r.from("direct:a").to("redlock:" + (isCured ? "orders?lockName=" : "") + "order-${body}"));
+        add(
+                "option-in-lock-name",
+                "Write &",
+                (r, isCured) -> r.from("direct:a")
+                        .to("redlock:orders?lockName=${body}" + (isCured ? "&" : "?") + "timeout=2s"));
+        add(
+                "files-overtake",
+                "synchronous=true",
+                (r, isCured) -> r.from(FOLDER + "?sortBy=file:name&synchronous=" + isCured)
+                        .to(LOCK));
+        add(
+                "plain-adopt",
+                "operation=adoptOrAcquire",
+                (r, isCured) -> r.from("jms:a?transacted=true")
+                        .to(LOCK + "?operation=" + (isCured ? "adoptOrAcquire" : "adopt")));
+        add(
+                "short-hold-back",
+                "Raise that time-out",
+                (r, isCured) -> r.from("jms:a?transacted=true&transactionTimeout=" + (isCured ? 600 : 2))
+                        .to(LOCK));
         add("wait-in-transaction", "Lock first, and then call a direct: route", (r, isCured) -> {
             r.bindToRegistry("transactions", new DataSourceTransactionManager(new DriverManagerDataSource()));
             r.from(FOLDER).to(isCured ? LOCK : "log:a").to("direct:store");
@@ -209,12 +259,21 @@ public final class FindingCases {
     }
 
     private void addLocksThatStayHeld() {
-        add("resequence-keeps-lock", "Take it after that step", (r, isCured) ->
-                r.from("direct:a").to(isCured ? "log:a" : LOCK).resequence(r.body()).to(isCured ? LOCK : "log:a"));
-        add("discard-keeps-lock", RedlockPolicy.class.getName(), (r, isCured) ->
-                locked(r, isCured).to("seda:a?size=1&discardWhenFull=true"));
-        add("purge-keeps-lock", RedlockPolicy.class.getName(), (r, isCured) ->
-                locked(r, isCured).to("seda:a?purgeWhenStopping=true"));
+        add(
+                "resequence-keeps-lock",
+                "Take it after that step",
+                (r, isCured) -> r.from("direct:a")
+                        .to(isCured ? "log:a" : LOCK)
+                        .resequence(r.body())
+                        .to(isCured ? LOCK : "log:a"));
+        add(
+                "discard-keeps-lock",
+                RedlockPolicy.class.getName(),
+                (r, isCured) -> locked(r, isCured).to("seda:a?size=1&discardWhenFull=true"));
+        add(
+                "purge-keeps-lock",
+                RedlockPolicy.class.getName(),
+                (r, isCured) -> locked(r, isCured).to("seda:a?purgeWhenStopping=true"));
         add("pooled-split-keeps-lock", RedlockPolicy.class.getName(), (r, isCured) -> {
             r.getContext().getCamelContextExtension().setProcessorExchangeFactory(new PooledProcessorExchangeFactory());
             locked(r, isCured).split(r.body()).log("part");
@@ -234,14 +293,25 @@ public final class FindingCases {
     }
 
     private void addKeys() {
-        add("key-not-eager", "Remove that option", (r, isCured) ->
-                r.from("direct:a").idempotentConsumer(r.body()).idempotentRepository("once").eager(isCured).log("once"));
+        add(
+                "key-not-eager",
+                "Remove that option",
+                (r, isCured) -> r.from("direct:a")
+                        .idempotentConsumer(r.body())
+                        .idempotentRepository("once")
+                        .eager(isCured)
+                        .log("once"));
         add("key-before-commit", "a component with a connection factory of its own", (r, isCured) -> {
             r.getContext().addComponent("other", new JmsBroker().component());
-            r.from("jms:a?transacted=true").idempotentConsumer(r.body()).idempotentRepository("once").to(isCured ? "other:b" : "jms:b");
+            r.from("jms:a?transacted=true")
+                    .idempotentConsumer(r.body())
+                    .idempotentRepository("once")
+                    .to(isCured ? "other:b" : "jms:b");
         });
-        add("remote-move-behind-queue", "waitForTaskToComplete=Always", (r, isCured) ->
-                r.from("ftp://{{server}}/a?move=done&inProgressRepository=#once&maxMessagesPerPoll=5")
+        add(
+                "remote-move-behind-queue",
+                "waitForTaskToComplete=Always",
+                (r, isCured) -> r.from("ftp://{{server}}/a?move=done&inProgressRepository=#once&maxMessagesPerPoll=5")
                         .to("seda:a" + (isCured ? "?waitForTaskToComplete=Always" : "")));
     }
 
@@ -264,12 +334,18 @@ public final class FindingCases {
             (isCured ? led(r, "a", FOLDER) : underPolicy(r, "a", FOLDER)).to("seda:b" + (isCured ? "?" + WAITS : ""));
             (isCured ? r.from("seda:b") : underPolicy(r, "b", "seda:b")).log("queued");
         });
-        add("parallel-completion", "Remove its parallelProcessing", (r, isCured) ->
-                led(r, "a", FOLDER).onCompletion().parallelProcessing(!isCured).log("done"));
+        add(
+                "parallel-completion",
+                "Remove its parallelProcessing",
+                (r, isCured) -> led(r, "a", FOLDER)
+                        .onCompletion()
+                        .parallelProcessing(!isCured)
+                        .log("done"));
     }
 
     private static void aggregate(RouteDefinition route, boolean forcesCompletion) {
-        AggregateDefinition batch = route.aggregate(AggregationStrategies.groupedBody()).constant(1).completionSize(9);
+        AggregateDefinition batch =
+                route.aggregate(AggregationStrategies.groupedBody()).constant(1).completionSize(9);
         (forcesCompletion ? batch.forceCompletionOnStop() : batch).log("batch");
     }
 
@@ -297,7 +373,9 @@ public final class FindingCases {
     }
 
     private static void addSource(RouteBuilder r, boolean isClustered) {
-        r.routeTemplate("feed").from((isClustered ? "master:orders:" : "") + "timer:a").to("kamelet:sink");
+        r.routeTemplate("feed")
+                .from((isClustered ? "master:orders:" : "") + "timer:a")
+                .to("kamelet:sink");
     }
 
     private void addPolicies() {
@@ -307,7 +385,8 @@ public final class FindingCases {
         });
         add("exception-policy-stops-master", "into a circuitBreaker step", (r, isCured) -> {
             RouteDefinition route = led(r, "a", FOLDER);
-            (isCured ? route.circuitBreaker() : route.routePolicy(new ThrottlingExceptionRoutePolicy(1, 1, 1, null))).log("works");
+            (isCured ? route.circuitBreaker() : route.routePolicy(new ThrottlingExceptionRoutePolicy(1, 1, 1, null)))
+                    .log("works");
         });
         add("scheduled-policy-stops-master", "stop and start times", (r, isCured) -> {
             CronScheduledRoutePolicy policy = new CronScheduledRoutePolicy();
@@ -328,19 +407,31 @@ public final class FindingCases {
     }
 
     private void addSchedules() {
-        add("quartz-old-ticks", "Remove the policy", (r, isCured) ->
-                (isCured ? r.from(CRON).to(TICK) : underPolicy(r, "a", CRON)).log("works"));
+        add(
+                "quartz-old-ticks",
+                "Remove the policy",
+                (r, isCured) -> (isCured ? r.from(CRON).to(TICK) : underPolicy(r, "a", CRON)).log("works"));
         // Camel 4.14 cannot suspend Quartz, which is another finding unless the route defers its stop.
-        add("quartz-old-ticks", "Remove deleteJob=false", (r, isCured) ->
-                led(r, "a", CRON + (isCured ? "" : "&deleteJob=false")).shutdownRoute(ShutdownRoute.Defer));
+        add(
+                "quartz-old-ticks",
+                "Remove deleteJob=false",
+                (r, isCured) ->
+                        led(r, "a", CRON + (isCured ? "" : "&deleteJob=false")).shutdownRoute(ShutdownRoute.Defer));
         add("quartz-clustered-store", "operation=oncePerTick", (r, isCured) -> {
-            r.getContext().getComponent("quartz", QuartzComponent.class).setProperties(new HashMap<>(Map.of(
-                    "org.quartz.threadPool.threadCount", "1", "org.quartz.jobStore.class", ClusteredStore.class.getName())));
+            r.getContext()
+                    .getComponent("quartz", QuartzComponent.class)
+                    .setProperties(new HashMap<>(Map.of(
+                            "org.quartz.threadPool.threadCount",
+                            "1",
+                            "org.quartz.jobStore.class",
+                            ClusteredStore.class.getName())));
             (isCured ? r.from(CRON).to(TICK) : led(r, "a", CRON)).log("works");
         });
         add("job-label-is-namespace", "another label", (r, isCured) -> {
             led(r, "a", "timer:a");
-            r.from("direct:b").to("redlock:" + (isCured ? "imports" : "orders") + "?operation=oncePerTick&period=24h&lockName=${body}");
+            r.from("direct:b")
+                    .to("redlock:" + (isCured ? "imports" : "orders")
+                            + "?operation=oncePerTick&period=24h&lockName=${body}");
         });
     }
 

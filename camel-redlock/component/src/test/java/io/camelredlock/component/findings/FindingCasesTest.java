@@ -24,15 +24,18 @@ import org.springframework.core.io.ClassPathResource;
 @Tag("camel-contract")
 final class FindingCasesTest {
 
-    private static final List<String> IDS = Stream.of(FindingId.values()).map(FindingId::toString).toList();
+    private static final List<String> IDS =
+            Stream.of(FindingId.values()).map(FindingId::toString).toList();
 
     static Stream<FindingCase> cases() {
-        return FindingCases.all().stream().filter(each -> !each.needsFurtherComponent() && existsOnThisCamel(each.id()));
+        return FindingCases.all().stream()
+                .filter(each -> !each.needsFurtherComponent() && existsOnThisCamel(each.id()));
     }
 
     private static boolean existsOnThisCamel(String id) {
         return switch (id) {
-            case "kafka-batch-on-old-camel" -> CamelContext.class.getPackage().getImplementationVersion().startsWith("4.14.");
+            case "kafka-batch-on-old-camel" ->
+                CamelContext.class.getPackage().getImplementationVersion().startsWith("4.14.");
             case "parallel-completion" -> !ShutdownAware.class.isAssignableFrom(OnCompletionProcessor.class);
             default -> true;
         };

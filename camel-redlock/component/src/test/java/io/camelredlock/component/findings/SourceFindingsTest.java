@@ -104,7 +104,8 @@ final class SourceFindingsTest extends RoutesAtRest {
                         Suspendable.class.isAssignableFrom(QuartzConsumer.class)
                                 ? List.of("batch", "master", "policy", "unknown")
                                 : List.of("batch", "master", "policy", "quartz", "unknown"));
-        assertThat(cureOf("master")).contains("RedlockLeadershipPolicy with stopConsumerFirst", LeaderChangeDrill.class.getName());
+        assertThat(cureOf("master"))
+                .contains("RedlockLeadershipPolicy with stopConsumerFirst", LeaderChangeDrill.class.getName());
         assertThat(cureOf("policy")).containsSubsequence("by master:", "stopConsumerFirst");
     }
 
@@ -241,7 +242,10 @@ final class SourceFindingsTest extends RoutesAtRest {
                     led(r, "client", "client:c");
                     led(r, "subclass", "transacted:a");
                 }))
-                .containsExactly("async:early-acknowledgement", "overridden:early-acknowledgement", "plain:early-acknowledgement");
+                .containsExactly(
+                        "async:early-acknowledgement",
+                        "overridden:early-acknowledgement",
+                        "plain:early-acknowledgement");
     }
 
     @Test
@@ -265,8 +269,11 @@ final class SourceFindingsTest extends RoutesAtRest {
 
         assertThat(findingsOf(r -> {
                     led(r, "caller", "timer:a").to("direct:fetch");
-                    r.from("timer:b").routeId("job").to("redlock:prices?operation=oncePerTick")
-                            .pollEnrich().simple(file + "?fileName=${body}&moveFailed=bad");
+                    r.from("timer:b")
+                            .routeId("job")
+                            .to("redlock:prices?operation=oncePerTick")
+                            .pollEnrich()
+                            .simple(file + "?fileName=${body}&moveFailed=bad");
 
                     r.from("direct:fetch").poll("{{prices}}");
                     r.from("timer:c").to("direct:fetch");

@@ -30,12 +30,30 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("camel-contract")
 final class StoppedSplitsIT extends LeavingLeader {
 
-    private enum Handler { NONE, HANDLED, CONTINUED, PASSED_ON, DEAD_LETTERS, DEAD_LETTERS_BUT_ALL_CONTINUED }
+    private enum Handler {
+        NONE,
+        HANDLED,
+        CONTINUED,
+        PASSED_ON,
+        DEAD_LETTERS,
+        DEAD_LETTERS_BUT_ALL_CONTINUED
+    }
 
     /** Which of the polling route, the splitting one and the storing one exist, and which has the handler. */
-    private enum Place { ONE_ROUTE, CALLED_SPLIT, CALLED_STEP, ONLY_IN_CALLER }
+    private enum Place {
+        ONE_ROUTE,
+        CALLED_SPLIT,
+        CALLED_STEP,
+        ONLY_IN_CALLER
+    }
 
-    private enum Options { GOES_ON, STOPS, STOPS_WITH_ORIGINAL, STOPS_SHARED, STOPS_SHARED_WITH_ORIGINAL }
+    private enum Options {
+        GOES_ON,
+        STOPS,
+        STOPS_WITH_ORIGINAL,
+        STOPS_SHARED,
+        STOPS_SHARED_WITH_ORIGINAL
+    }
 
     private final Map<String, String> kept = new ConcurrentHashMap<>();
     private final Map<String, Boolean> hasFailed = new ConcurrentHashMap<>();
@@ -56,18 +74,27 @@ final class StoppedSplitsIT extends LeavingLeader {
         await().atMost(PATIENCE).until(() -> hasFailed.size() == ids.size());
 
         assertThat(ids)
-                .filteredOn(id -> Boolean.FALSE.equals(hasFailed.get(id)) && !kept.getOrDefault(id, "").contains("3"))
+                .filteredOn(id -> Boolean.FALSE.equals(hasFailed.get(id))
+                        && !kept.getOrDefault(id, "").contains("3"))
                 .map(id -> id + ":split-drops-parts")
                 .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(Findings.of(a.context).stream().filter(found -> !found.endsWith("-takes-item")).toList());
+                .containsExactlyInAnyOrderElementsOf(Findings.of(a.context).stream()
+                        .filter(found -> !found.endsWith("-takes-item"))
+                        .toList());
     }
 
-    private String addShape(RouteBuilder r, Path folder, Handler handler, Place place, Options options) throws IOException {
+    private String addShape(RouteBuilder r, Path folder, Handler handler, Place place, Options options)
+            throws IOException {
         String id = handler + "-" + place + "-" + options;
         Files.writeString(Files.createDirectory(folder.resolve(id)).resolve("lines"), "1;bad;3");
-        RouteDefinition poller = r.from("master:orders:file:" + folder.resolve(id) + "?initialDelay=0&repeatCount=1").routeId(id);
+        RouteDefinition poller = r.from("master:orders:file:" + folder.resolve(id) + "?initialDelay=0&repeatCount=1")
+                .routeId(id);
         RouteDefinition called = place == Place.ONE_ROUTE ? poller : r.from("direct:" + id);
-        addHandler(r, place == Place.ONLY_IN_CALLER ? poller : called, handler, options.name().contains("ORIGINAL"));
+        addHandler(
+                r,
+                place == Place.ONLY_IN_CALLER ? poller : called,
+                handler,
+                options.name().contains("ORIGINAL"));
         poller.process(this::watchEnd);
         boolean callsSplit = place == Place.CALLED_SPLIT || place == Place.ONLY_IN_CALLER;
         SplitDefinition split = (callsSplit ? called : poller).split(r.body().tokenize(";"));
@@ -77,7 +104,8 @@ final class StoppedSplitsIT extends LeavingLeader {
             (callsSplit ? poller : split).to("direct:" + id);
         }
         (place == Place.CALLED_STEP ? called : split)
-                .process(line -> line.getMessage().setBody(Integer.parseInt(line.getMessage().getBody(String.class))))
+                .process(line -> line.getMessage()
+                        .setBody(Integer.parseInt(line.getMessage().getBody(String.class))))
                 .process(this::keep);
         return id;
     }
@@ -90,7 +118,8 @@ final class StoppedSplitsIT extends LeavingLeader {
         if (handler != Handler.NONE && handler != Handler.DEAD_LETTERS) {
             OnExceptionDefinition clause = route.onException(Exception.class).to("direct:keep");
             clause.setUseOriginalMessage(String.valueOf(usesOriginal));
-            (handler.name().endsWith("CONTINUED") ? clause.continued(true) : clause.handled(handler == Handler.HANDLED)).end();
+            (handler.name().endsWith("CONTINUED") ? clause.continued(true) : clause.handled(handler == Handler.HANDLED))
+                    .end();
         }
     }
 

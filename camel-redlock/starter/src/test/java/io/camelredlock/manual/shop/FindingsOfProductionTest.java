@@ -9,7 +9,13 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
 
 /** Runs the manual's test on the settings of the guide for production. */
-@TestPropertySource(properties = {"spring.config.import=classpath:production/application.properties", "REDIS_PASSWORD=any", "SENTINEL_PASSWORD=any", "inbox=target/inbox"})
+@TestPropertySource(
+        properties = {
+            "spring.config.import=classpath:production/application.properties",
+            "REDIS_PASSWORD=any",
+            "SENTINEL_PASSWORD=any",
+            "inbox=target/inbox"
+        })
 final class FindingsOfProductionTest extends FindingsTest {
 
     @Test

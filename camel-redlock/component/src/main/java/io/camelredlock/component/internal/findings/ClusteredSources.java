@@ -32,7 +32,8 @@ final class ClusteredSources {
             case FILES_REMEMBERED_IN_MEMORY, KAFKA_REPEATS_POLL -> SKIPS_REPEATS.findsFrom(outline.root());
             case KAFKA_FORGETS_POSITION -> outline.root().nested().anyMatch(step -> step.is("resumable"));
             case QUARTZ_FIRST_FIRING -> !RouteNamespaces.isMaster(outline.route());
-            case RABBITMQ_PREFETCHES -> outline.route().getRoutePolicyList().stream().anyMatch(NamespacePolicy.class::isInstance);
+            case RABBITMQ_PREFETCHES ->
+                outline.route().getRoutePolicyList().stream().anyMatch(NamespacePolicy.class::isInstance);
             default -> false;
         };
     }

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.internal.camel.RouteNamespaces;
-import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
@@ -44,10 +43,12 @@ final class PolledFolders {
     private static Risk riskOf(FindingId id, String option) {
         return new Risk(
                 id,
-                "fetches a file with " + option + " in a pollEnrich or poll step. If its lease or leadership ends, a good file"
+                "fetches a file with " + option
+                        + " in a pollEnrich or poll step. If its lease or leadership ends, a good file"
                         + " is parked, and the next run succeeds without it",
-                "Remove " + option + ". Keep the fetched file in a variable, and let the handler for bad input write that to a"
- + " folder. useOriginalMessage() would give it the message from before the poll");
+                "Remove " + option
+                        + ". Keep the fetched file in a variable, and let the handler for bad input write that to a"
+                        + " folder. useOriginalMessage() would give it the message from before the poll");
     }
 
     private static StepSearch pollsWith(String name) {

@@ -25,7 +25,8 @@ import org.apache.camel.support.ScheduledPollEndpoint;
 final class StoppedSplits {
 
     private static final StepSearch SPLITTING_ROUTES = new StepSearch(
-            StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && splitsIn(step).findAny().isPresent());
+            StoppedSplits::hasHandlersOfRoute,
+            step -> step.is("route") && splitsIn(step).findAny().isPresent());
     private static final StepSearch DROPS_OF_OWN_UNIT =
             new StepSearch(StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && drops(step, false));
     private static final StepSearch DROPS_OF_SHARED_UNIT =
@@ -35,17 +36,20 @@ final class StoppedSplits {
 
     static List<Risk> of(RouteOutline outline) {
         Endpoint source = EndpointInspector.sourceOf(outline.route().getEndpoint());
-        if (!(source instanceof ScheduledPollEndpoint) || !ConsumerTable.profileOf(source).has(Trait.CAN_WAIT)) {
+        if (!(source instanceof ScheduledPollEndpoint)
+                || !ConsumerTable.profileOf(source).has(Trait.CAN_WAIT)) {
             return List.of();
         }
         return outline.root().reach(SPLITTING_ROUTES::findsFrom).stream()
                 .filter(route -> route.is("route") && splitsIn(route).anyMatch(split -> losesRest(split, route)))
-                .map(route -> new Risk(
-                        FindingId.SPLIT_DROPS_PARTS,
-                        "can lose the rest of an item: the split in route '" + route.definition.getId() + "' has stopOnException,"
-                                + " and an onException or dead letter channel takes only the failed part, so the item counts as done",
-                        "Replace that handler by an onException for bad input with continued(true), which stores the part. Or give the"
-                                + " split shareUnitOfWork() and each handler useOriginalMessage(), and let it store the whole item"))
+                .map(
+                        route -> new Risk(
+                                FindingId.SPLIT_DROPS_PARTS,
+                                "can lose the rest of an item: the split in route '" + route.definition.getId()
+                                        + "' has stopOnException,"
+                                        + " and an onException or dead letter channel takes only the failed part, so the item counts as done",
+                                "Replace that handler by an onException for bad input with continued(true), which stores the part. Or give the"
+                                        + " split shareUnitOfWork() and each handler useOriginalMessage(), and let it store the whole item"))
                 .toList();
     }
 
@@ -69,8 +73,10 @@ final class StoppedSplits {
         boolean reachesChannel = true;
         for (OutlineStep step : route.children) {
             if (step.definition instanceof OnExceptionDefinition clause) {
-                reachesChannel &= step.children.isEmpty() || clause.getOnWhen() != null
-                        || clause.getExceptions().stream().noneMatch(type -> type.matches("java\\.lang\\.(Exception|Throwable)"));
+                reachesChannel &= step.children.isEmpty()
+                        || clause.getOnWhen() != null
+                        || clause.getExceptions().stream()
+                                .noneMatch(type -> type.matches("java\\.lang\\.(Exception|Throwable)"));
                 if (StepDefinitions.mayHandle(clause, false)
                         && !(sharesUnit && isAnyOn(clause.getUseOriginalMessage(), clause.getUseOriginalBody()))
                         && !clause.getExceptions().stream().allMatch(type -> type.startsWith("io.camelredlock."))
@@ -78,7 +84,8 @@ final class StoppedSplits {
                     return true;
                 }
             } else if (step.bean instanceof DeadLetterChannelDefinition channel) { // the last step of an outline
-                return reachesChannel && !(sharesUnit && isAnyOn(channel.getUseOriginalMessage(), channel.getUseOriginalBody()));
+                return reachesChannel
+                        && !(sharesUnit && isAnyOn(channel.getUseOriginalMessage(), channel.getUseOriginalBody()));
             }
         }
         return false;

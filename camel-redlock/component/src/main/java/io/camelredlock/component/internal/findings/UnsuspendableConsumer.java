@@ -105,7 +105,9 @@ final class UnsuspendableConsumer {
         if (EndpointInspector.isOf(from, "vertx.websocket")) {
             return ". A WebSocket client stays connected with that option" + row + " instead";
         }
-        return EndpointInspector.isOf(from, "debezium") ? ". Debezium also interrupts its step" + row : ". Some sources, such as hazelcast-queue:, still lose an item at each change. So if the manual's table of sources"
- + " lacks yours, try it with io.camelredlock.testkit.LeaderChangeDrill";
+        return EndpointInspector.isOf(from, "debezium")
+                ? ". Debezium also interrupts its step" + row
+                : ". Some sources, such as hazelcast-queue:, still lose an item at each change. So if the manual's table of sources"
+                        + " lacks yours, try it with io.camelredlock.testkit.LeaderChangeDrill";
     }
 }

@@ -15,7 +15,11 @@ import java.util.Set;
  * @param ifClustered the ways in which a change of leader loses or repeats its items, even if no exchange fails
  */
 public record ConsumerProfile(
-        Set<Trait> traits, List<Risk> losses, Optional<Risk> lossWhilePaused, Optional<Deadline> deadline, List<Risk> ifClustered) {
+        Set<Trait> traits,
+        List<Risk> losses,
+        Optional<Risk> lossWhilePaused,
+        Optional<Deadline> deadline,
+        List<Risk> ifClustered) {
 
     /**
      * What a consumer may do with its items. One that {@link ConsumerTable} does not know has none of these traits,

@@ -27,8 +27,12 @@ final class ConsumerRow {
     private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
     private final List<Risk> losses = new ArrayList<>();
     private final List<Risk> ifClustered = new ArrayList<>();
-    @Nullable Risk lossWhilePaused;
-    @Nullable Deadline deadline;
+
+    @Nullable
+    Risk lossWhilePaused;
+
+    @Nullable
+    Deadline deadline;
 
     ConsumerRow(String uri, String camelVersion, Function<String, @Nullable Object> options) {
         this.uri = StringHelper.before(uri, "?", uri);
@@ -40,10 +44,15 @@ final class ConsumerRow {
     ConsumerProfile profile() {
         if (!losses.isEmpty()) {
             traits.remove(REDELIVERS);
-            return new ConsumerProfile(traits, List.copyOf(losses), Optional.empty(), Optional.empty(), List.copyOf(ifClustered));
+            return new ConsumerProfile(
+                    traits, List.copyOf(losses), Optional.empty(), Optional.empty(), List.copyOf(ifClustered));
         }
         return new ConsumerProfile(
-                traits, List.of(), Optional.ofNullable(lossWhilePaused), Optional.ofNullable(deadline), List.copyOf(ifClustered));
+                traits,
+                List.of(),
+                Optional.ofNullable(lossWhilePaused),
+                Optional.ofNullable(deadline),
+                List.copyOf(ifClustered));
     }
 
     ConsumerRow add(Trait... more) {
@@ -82,7 +91,8 @@ final class ConsumerRow {
         return get(name) != null;
     }
 
-    @Nullable Object get(String name) {
+    @Nullable
+    Object get(String name) {
         return options.apply(name);
     }
 }

@@ -18,11 +18,7 @@ import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Deadline;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -88,9 +84,10 @@ public final class ConsumerTable {
     private static final Pattern TOPIC = Pattern.compile("[^:]+:(//)?topic:(?!.*::).*"); // a::b is a queue of Artemis
 
     /** The handler that sets a bad item aside. Without its last step, {@code delete=true} or an acknowledgement would destroy the item. */
-    private static final String SET_ASIDE = "onException(YourBadInputException.class).handled(true).useOriginalMessage()"
-            + ".to(\"file:{{rejected}}?fileName=${exchangeId}-${file:onlyname}&allowNullBody=true\")"
-            + ". In a split with stopOnException, give it continued(true), because handled(true) drops the remaining parts";
+    private static final String SET_ASIDE =
+            "onException(YourBadInputException.class).handled(true).useOriginalMessage()"
+                    + ".to(\"file:{{rejected}}?fileName=${exchangeId}-${file:onlyname}&allowNullBody=true\")"
+                    + ". In a split with stopOnException, give it continued(true), because handled(true) drops the remaining parts";
 
     /** Continues a cure that takes away the consumer's own way to get rid of a bad item. */
     private static final String BAD_INPUT = ", and write a bad item to a folder with " + SET_ASIDE;
@@ -124,7 +121,8 @@ public final class ConsumerTable {
     private static Function<String, @Nullable Object> optionsOf(Endpoint source) {
         boolean isJms = EndpointInspector.isOf(source, "jms");
         return name -> isJms && !EndpointInspector.hasOption(source, name)
-                ? PluginHelper.getBeanIntrospection(source.getCamelContext()).getOrElseProperty(source, name, null, false)
+                ? PluginHelper.getBeanIntrospection(source.getCamelContext())
+                        .getOrElseProperty(source, name, null, false)
                 : EndpointInspector.option(source, name);
     }
 
@@ -158,10 +156,12 @@ public final class ConsumerTable {
                 || row.is("acknowledgementMode", CLIENT_ACKNOWLEDGE);
         // An acknowledgement would come before the end of an asynchronous route, and before the commit of a database.
         String cure = manager != null || row.is("asyncConsumer", true)
-                ? "Set " + TRANSACTED + ". A request that joins this transaction gets no reply, so send it through another connection factory"
+                ? "Set " + TRANSACTED
+                        + ". A request that joins this transaction gets no reply, so send it through another connection factory"
                 : "If the route waits for a reply over JMS, which a transaction would hold up, set"
                         + " acknowledgementModeName=CLIENT_ACKNOWLEDGE on the consumer. Its sends can then repeat, and on Artemis it needs"
-                        + " a handler for bad messages and connections that are neither pooled nor cached. For any other route, set " + TRANSACTED
+                        + " a handler for bad messages and connections that are neither pooled nor cached. For any other route, set "
+                        + TRANSACTED
                         + ", and give the broker a dead letter queue";
         broker(row, acknowledgesLate, row.is("subscriptionDurable", true), cure);
     }
@@ -255,7 +255,7 @@ public final class ConsumerTable {
         boolean commits = !row.is("autoCommitEnable", false) && (!isManual || row.has("kafkaManualCommitFactory"));
         String remedy = "Set breakOnFirstError=true&" + (isManual ? "autoCommitEnable=false" : OWN_COMMITS)
                 + " on the consumer" + (isManual ? "" : LAST_STEP)
- + ". A bad record then holds up its partition, so catch its exception in your step, and store that record elsewhere";
+                + ". A bad record then holds up its partition, so catch its exception in your step, and store that record elsewhere";
         row.losesIf(
                 commits || !row.is("breakOnFirstError", true),
                 FindingId.KAFKA_LOSES_BATCH,
@@ -273,7 +273,8 @@ public final class ConsumerTable {
         boolean sorts = row.has("sortBy") || row.has("sorter") || (row.has("preSort") && !row.is("preSort", false));
         row.add(CAN_WAIT, REDELIVERS).addIf(sorts && !row.is("synchronous", true), SORTS);
         row.losesIf(row.has("moveFailed"), FindingId.MOVE_FAILED, "parks the file", "Remove moveFailed" + BAD_INPUT);
-        row.losesIf(row.has("preMove"), FindingId.PRE_MOVE, "does not find the file again", "Remove preMove" + BAD_INPUT);
+        row.losesIf(
+                row.has("preMove"), FindingId.PRE_MOVE, "does not find the file again", "Remove preMove" + BAD_INPUT);
         row.losesIf(
                 String.valueOf(row.get("readLock")).startsWith("idempotent")
                         && row.is("readLockRemoveOnRollback", false)
@@ -307,12 +308,14 @@ public final class ConsumerTable {
     private static void s3(ConsumerRow row) {
         row.add(CAN_WAIT, REDELIVERS).addIf(row.has("fileName"), RECEIVES_COPIES);
         row.harmsClusterIf(
-                !row.has("fileName") && row.get("inProgressRepository") instanceof MemoryIdempotentRepository && !row.spells("inProgressRepository="),
+                !row.has("fileName")
+                        && row.get("inProgressRepository") instanceof MemoryIdempotentRepository
+                        && !row.spells("inProgressRepository="),
                 FindingId.S3_KEEPS_OBJECTS_IN_PROGRESS,
                 "counts the rest of a poll of S3 as in progress after its term has ended, so it leaves those objects unread"
                         + " when this member leads again",
                 "Set inProgressRepository=#inProgress, a bean from"
- + " org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository.memoryIdempotentRepository(10000),"
+                        + " org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository.memoryIdempotentRepository(10000),"
                         + " and clear that at each term with from(\"redlock:NAMESPACE\").filter(body().isEqualTo(\"gained\"))"
                         + ".to(\"bean:inProgress?method=clear\")");
     }
@@ -324,7 +327,8 @@ public final class ConsumerTable {
                 goesOn && row.has("onConsumeFailed"),
                 FindingId.SQL_CONSUME_FAILED,
                 "marks the row",
-                "Remove onConsumeFailed" + BAD_INPUT + ". A row needs convertBodyTo(String.class) before it is written");
+                "Remove onConsumeFailed" + BAD_INPUT
+                        + ". A row needs convertBodyTo(String.class) before it is written");
         row.losesIf(
                 goesOn && row.has("onConsumeBatchComplete") && !row.has("onConsume"),
                 FindingId.SQL_BATCH_COMPLETE,
@@ -377,7 +381,8 @@ public final class ConsumerTable {
                 !row.has("retry"),
                 FindingId.RABBITMQ_GIVES_UP,
                 "gives the message up after maximumRetryAttempts",
-                "Set retry to an interceptor with an org.springframework.amqp.rabbit.retry.ImmediateRequeueMessageRecoverer" + BAD_INPUT);
+                "Set retry to an interceptor with an org.springframework.amqp.rabbit.retry.ImmediateRequeueMessageRecoverer"
+                        + BAD_INPUT);
         row.harmsClusterIf(
                 number(row.get("prefetchCount"), 1) > 1,
                 FindingId.RABBITMQ_PREFETCHES,
@@ -466,7 +471,8 @@ public final class ConsumerTable {
                 !row.has("cron")
                         && row.get("triggerParameters") instanceof Map<?, ?> trigger
                         && ("0".equals(String.valueOf(trigger.get("repeatCount")))
-                                || number(trigger.get("repeatInterval"), 0) >= Duration.ofHours(1).toMillis()),
+                                || number(trigger.get("repeatInterval"), 0)
+                                        >= Duration.ofHours(1).toMillis()),
                 FindingId.QUARTZ_FIRST_FIRING,
                 "has a simple Quartz trigger behind master:, whose first firing comes before this member leads, and is lost",
                 "For work at the start of each term, use timer: behind master:. For a schedule, remove master:, and begin the route"

@@ -100,8 +100,7 @@ class ConsumerTableTest {
     void aRowReadsTheOptionsOfItsConsumer(String uri, String traits, @Nullable Long seconds, @Nullable String warning)
             throws Exception {
         Map<String, Object> given = URISupport.parseQuery(StringHelper.after(uri, "?", ""));
-        ConsumerRow row =
-                new ConsumerRow(uri, "4.18.0", name -> given.getOrDefault(name, defaultOf(uri, name)));
+        ConsumerRow row = new ConsumerRow(uri, "4.18.0", name -> given.getOrDefault(name, defaultOf(uri, name)));
 
         Objects.requireNonNull(ConsumerTable.ROWS.get(kindOf(uri))).accept(row);
 
@@ -162,7 +161,8 @@ class ConsumerTableTest {
             return null; // That release lacks the option, so the row warns of every such consumer.
         }
         if ((uri.startsWith("jms:") && name.equals("acknowledgementMode")) || name.equals("disconnect")) {
-            return null; // The first is no option of a URI, and only remote folders have the second. SourceFindingsTest pins both.
+            return null; // The first is no option of a URI, and only remote folders have the second. SourceFindingsTest
+                         // pins both.
         }
         return componentOf(uri).getEndpointOptions().stream()
                 .filter(option -> option.getName().equals(name))
