@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.findings;
 
+import io.camelredlock.component.internal.options.ContextProperties;
 import io.camelredlock.component.internal.options.UnknownOption;
 import io.camelredlock.component.internal.outline.FindingId;
 import java.util.ArrayList;
@@ -79,9 +80,8 @@ final class Acknowledgements {
         return values;
     }
 
-    /** With ignoreMissingProperty, Camel answers with the placeholder itself. */
     private Optional<String> valueOf(String key) {
-        return context.getPropertiesComponent().resolveProperty(key).filter(value -> !value.contains(key));
+        return ContextProperties.find(context, key);
     }
 
     private Optional<FindingId> idOf(String key, String word) {

@@ -11,6 +11,7 @@ import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepDefinitions;
 import io.camelredlock.component.internal.outline.StepSearch;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.model.OnExceptionDefinition;
@@ -24,13 +25,9 @@ import org.apache.camel.support.ScheduledPollEndpoint;
  */
 final class StoppedSplits {
 
-    private static final StepSearch SPLITTING_ROUTES = new StepSearch(
-            StoppedSplits::hasHandlersOfRoute,
-            step -> step.is("route") && splitsIn(step).findAny().isPresent());
-    private static final StepSearch DROPS_OF_OWN_UNIT =
-            new StepSearch(StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && drops(step, false));
-    private static final StepSearch DROPS_OF_SHARED_UNIT =
-            new StepSearch(StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && drops(step, true));
+    private static final StepSearch DROPS_OF_OWN_UNIT = routesThat(route -> drops(route, false));
+    private static final StepSearch DROPS_OF_SHARED_UNIT = routesThat(route -> drops(route, true));
+    private static final StepSearch LOSING_ROUTES = routesThat(route -> splitsIn(route).anyMatch(split -> losesRest(split, route)));
 
     private StoppedSplits() {}
 
@@ -40,17 +37,21 @@ final class StoppedSplits {
                 || !ConsumerTable.profileOf(source).has(Trait.CAN_WAIT)) {
             return List.of();
         }
-        return outline.root().reach(SPLITTING_ROUTES::findsFrom).stream()
-                .filter(route -> route.is("route") && splitsIn(route).anyMatch(split -> losesRest(split, route)))
-                .map(
-                        route -> new Risk(
-                                FindingId.SPLIT_DROPS_PARTS,
-                                "can lose the rest of an item: the split in route '" + route.definition.getId()
-                                        + "' has stopOnException,"
-                                        + " and an onException or dead letter channel takes only the failed part, so the item counts as done",
-                                "Replace that handler by an onException for bad input with continued(true), which stores the part. Or give the"
-                                        + " split shareUnitOfWork() and each handler useOriginalMessage(), and let it store the whole item"))
-                .toList();
+        return LOSING_ROUTES.firstOfEach(outline.root(), any -> true).stream().map(StoppedSplits::riskOf).toList();
+    }
+
+    private static Risk riskOf(OutlineStep route) {
+        return new Risk(
+                FindingId.SPLIT_DROPS_PARTS,
+                "can lose the rest of an item: the split in route '" + route.definition.getId()
+                        + "' has stopOnException, and an onException or dead letter channel takes only the failed part,"
+                        + " so the item counts as done",
+                "Replace that handler by an onException for bad input with continued(true), which stores the part. Or give the"
+                        + " split shareUnitOfWork() and each handler useOriginalMessage(), and let it store the whole item");
+    }
+
+    private static StepSearch routesThat(Predicate<OutlineStep> wanted) {
+        return StepSearch.of(StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && wanted.test(step));
     }
 
     private static boolean hasHandlersOfRoute(OutlineStep step) {
