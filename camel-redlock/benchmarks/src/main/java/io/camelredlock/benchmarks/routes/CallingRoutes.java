@@ -21,6 +21,8 @@ public final class CallingRoutes extends RouteBuilder {
         CIRCLE,
         /** A circle in which each handler takes a lock too. */
         LOCKING_CIRCLE,
+        /** A locking circle that ends in a queue with {@code discardWhenFull}, so the checks follow the leases of every route. */
+        DROPPING_CIRCLE,
         /** A diamond with a ClusteredRoutePolicyFactory in place of {@code master:}. */
         POLICY_DIAMOND,
         /** A circle with that factory. */
@@ -46,7 +48,9 @@ public final class CallingRoutes extends RouteBuilder {
         if (hasPolicies()) {
             getContext().addRoutePolicyFactory(ClusteredRoutePolicyFactory.forNamespace("all"));
         }
-        from("direct:store").to(lock).log("stored");
+        from("direct:store")
+                .to(lock)
+                .to(shape == Shape.DROPPING_CIRCLE ? "seda:stored?discardWhenFull=true" : "log:stored");
         if (shape == Shape.TEMPLATE) {
             addTenants();
             return;
@@ -86,13 +90,14 @@ public final class CallingRoutes extends RouteBuilder {
 
     private void addHandler(int number, int services) {
         RouteDefinition handler = from("direct:handler" + number);
-        if (shape == Shape.LOCKING_CIRCLE) {
+        boolean locks = shape == Shape.LOCKING_CIRCLE || shape == Shape.DROPPING_CIRCLE;
+        if (locks) {
             handler.to(lock);
         }
         handler.setHeader("type", constant(number + 1))
                 .to("direct:service" + number % services)
                 .to("direct:service" + (number * 7 + 1) % services);
-        if (shape == Shape.CIRCLE || shape == Shape.LOCKING_CIRCLE || shape == Shape.POLICY_CIRCLE) {
+        if (locks || shape == Shape.CIRCLE || shape == Shape.POLICY_CIRCLE) {
             handler.filter(header("again")).to("direct:dispatcher");
         }
     }

@@ -33,9 +33,12 @@ public final class StartingMember {
             switch (words[0]) {
                 case "build" -> context.build();
                 case "start" -> context.start();
-                case "add" ->
-                    context.addRoutes(new CallingRoutes(
-                            CallingRoutes.Shape.valueOf(words[1]), Integer.parseInt(words[2]), folder, lock));
+                case "add" -> {
+                    RouteBuilder routes = new CallingRoutes(
+                            CallingRoutes.Shape.valueOf(words[1]), Integer.parseInt(words[2]), folder, lock);
+                    context.addRoutes(routes);
+                    context.addTemplatedRoutes(routes);
+                }
                 case "addOne" ->
                     RouteBuilder.addRoutes(
                             context, routes -> routes.from("direct:late").log("late"));

@@ -22,9 +22,7 @@ import org.apache.camel.spi.AggregationRepository;
 final class OpenGroups {
 
     private static final String DROPS = "has an aggregator in memory that completes no group at a stop. ";
-    private static final String STILL_LOST =
-            ". A crash or a lost lease still loses the open groups, unless the aggregator"
-                    + " has a persistent repository that all members share";
+    private static final String STILL_LOST = ". A crash or a lost lease still loses the open groups";
     private static final StepSearch AGGREGATORS = StepSearch.beforeDeadLetters(step -> step.is("aggregate"));
 
     private OpenGroups() {}

@@ -19,6 +19,12 @@ final class StartWarnings {
 
     private static final StepSearch DROPS =
             StepSearch.anywhere(step -> !droppedBy(step).isEmpty());
+    private static final StepSearch CHANGES_OF_THREAD = StepSearch.of(
+            step -> !step.keepsThread()
+                    && !step.isDetached()
+                    && !step.isDeadLetterChannel()
+                    && !step.is("onException", "resequence"),
+            step -> step.is("threads") || step.locks.stream().anyMatch(lock -> !lock.isSynchronous()));
 
     private StartWarnings() {}
 
@@ -89,15 +95,7 @@ final class StartWarnings {
      * an error handler frees it only when the work on its file is over.
      */
     private static boolean freesThread(RouteOutline outline) {
-        return outline
-                .root()
-                .reach(step -> !step.keepsThread()
-                        && !step.isDetached()
-                        && !step.isDeadLetterChannel()
-                        && !step.is("onException", "resequence"))
-                .stream()
-                .takeWhile(step -> !step.is("threads"))
-                .flatMap(step -> step.locks.stream())
-                .anyMatch(lock -> !lock.isSynchronous());
+        return CHANGES_OF_THREAD.firstOfEach(outline.root(), any -> true).stream()
+                .anyMatch(OutlineStep::isLock);
     }
 }

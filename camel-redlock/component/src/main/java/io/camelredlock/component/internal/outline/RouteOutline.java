@@ -24,13 +24,7 @@ public record RouteOutline(Route route, OutlineStep root, boolean mayTakeLeases)
     private static final StepSearch LEASES = StepSearch.anywhere(OutlineStep::takesLease);
     private static final StepSearch OWN_LEASES = StepSearch.beforeDeadLetters(OutlineStep::takesLease);
 
-    /** Returns the steps that take a lock or a permit, also those of called routes and of copies of the exchange. */
-    public List<OutlineStep> locks() {
-        return root.reach(LEASES::findsFrom).stream()
-                .filter(OutlineStep::isLock)
-                .toList();
-    }
-
+    /** Whether the route takes a lock, a permit or a key, also in a called route or in a copy of the exchange. */
     public boolean takesLeases() {
         return hasKeyOfFile() || (mayTakeLeases && LEASES.findsFrom(root));
     }

@@ -93,7 +93,7 @@ final class PlainAdoptWarningTest extends WithoutRedis {
                 .to("redlock:b?operation=adoptOrAcquire&timeout=1s")
                 .to("seda:out?discardWhenFull=true"));
 
-        assertThat(outline.locks())
+        assertThat(locksOf(outline))
                 .extracting(step -> step.locks.get(0).holdsBack())
                 .containsExactly(true, false);
         assertThat(StartWarnings.of(outline)).singleElement().asString().contains("discardWhenFull");

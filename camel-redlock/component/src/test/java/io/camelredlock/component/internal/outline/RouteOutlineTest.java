@@ -44,7 +44,7 @@ final class RouteOutlineTest extends WithoutRedis {
     void theOptionsOfALockAreReadAsCamelReadsThem(String uri, @Nullable Boolean holdsBack) throws Exception {
         RouteOutline outline = outlineOf(r -> r.from("direct:in").toD(uri));
 
-        assertThat(outline.locks())
+        assertThat(locksOf(outline))
                 .flatMap(step -> step.locks)
                 .isEqualTo(holdsBack == null ? List.of() : List.of(new OutlineStep.Lock("redlock", holdsBack, false)));
     }
@@ -57,7 +57,7 @@ final class RouteOutlineTest extends WithoutRedis {
 
         RouteOutline outline = outlineOf(r -> r.from("direct:in").to("locks:a?lockName=${body?.id}%&timeout=1s"));
 
-        assertThat(outline.locks())
+        assertThat(locksOf(outline))
                 .flatMap(step -> step.locks)
                 .containsExactly(new OutlineStep.Lock("locks", false, false));
     }
@@ -117,7 +117,7 @@ final class RouteOutlineTest extends WithoutRedis {
             r.templatedRoute("locked");
         });
 
-        assertThat(outline.locks()).hasSize(1);
+        assertThat(locksOf(outline)).hasSize(1);
     }
 
     @Test
@@ -127,16 +127,16 @@ final class RouteOutlineTest extends WithoutRedis {
             r.from("direct:work").routeId("work").to("redlock:a").to("direct:in");
         });
         Route first = context.getRoute("work");
-        assertThat(caller.locks()).hasSize(1);
+        assertThat(locksOf(caller)).hasSize(1);
 
         AdviceWith.adviceWith(
                 context, "work", false, advice -> advice.weaveAddLast().to("redlock:b"));
-        assertThat(caller.locks()).hasSize(2);
+        assertThat(locksOf(caller)).hasSize(2);
         assertThat(RouteOutlines.of(context).find(first)).isEmpty();
 
         context.getRouteController().stopRoute("work");
         context.removeRoute("work");
-        assertThat(caller.locks()).isEmpty();
+        assertThat(locksOf(caller)).isEmpty();
     }
 
     @Test
@@ -151,7 +151,7 @@ final class RouteOutlineTest extends WithoutRedis {
                           doFinally: { steps: [ to: "redlock:c" ] }
                 """));
 
-        assertThat(outlineOf(r -> {}).locks().stream().flatMap(OutlineStep::endpoints))
+        assertThat(locksOf(outlineOf(r -> {})).stream().flatMap(OutlineStep::endpoints))
                 .hasSize(3);
     }
 }
