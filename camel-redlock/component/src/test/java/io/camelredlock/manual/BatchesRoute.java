@@ -2,6 +2,7 @@
 package io.camelredlock.manual;
 
 import io.camelredlock.component.RedlockLeadershipPolicy;
+import org.apache.camel.LoggingLevel;
 import org.apache.camel.builder.RouteBuilder;
 
 /** Imports each file in batches of 100 lines, and moves it only after the last one. */
@@ -11,6 +12,7 @@ public class BatchesRoute extends RouteBuilder {
     public void configure() {
         onException(NumberFormatException.class)
                 .continued(true)
+                .log(LoggingLevel.WARN, "Rejected a batch of ${file:name}: ${exception.message}")
                 .to("file:{{inbox}}/rejected"
                         + "?fileName=${file:name}-${file:modified}-${exchangeProperty.CamelSplitIndex}");
 

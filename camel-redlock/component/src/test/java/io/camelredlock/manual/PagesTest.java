@@ -54,7 +54,16 @@ final class PagesTest {
     @MethodSource("io.camelredlock.manual.ManualPage#guides")
     void guidesHaveOneShape(ManualPage guide) {
         assertThat(guide.text()).as("the need, right below the title").containsPattern("\\A# .+\\n\\n\\w");
-        assertThat(guide.find("(?m)^## (.+)")).containsExactly("Dependency", "Sample", "What a fault does", "Limits");
+        assertThat(String.join(", ", guide.find("(?m)^## (.+)").toList()))
+                .matches("Dependency, Sample, (What a fault does|Reading the report), Limits");
+    }
+
+    @Test
+    void theFirstPagesAndTheGuidesStayShort() {
+        assertThat(Repository.files("src-docs/{start,guides}/*.md")
+                        .mapToInt(page -> Repository.read(page).strip().split("\\s+").length)
+                        .sum())
+                .isBetween(1, 16_500);
     }
 
     @ParameterizedTest
