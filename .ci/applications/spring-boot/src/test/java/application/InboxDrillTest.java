@@ -16,21 +16,31 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class InboxDrillTest {
 
+    @TempDir
+    Path inbox;
+
     @Test
-    void importsEachFileOnce(@TempDir Path inbox, CapturedOutput log) throws Exception {
-        LeaderChangeDrill.Starter starter = nodes -> {
-            var application = SpringApplication.run(
-                    Application.class, "--camel.cluster.redlock.nodes=" + nodes, "--inbox=" + inbox, "--server.port=0");
-            return new LeaderChangeDrill.Member(application.getBean(CamelContext.class), application);
-        };
-        new LeaderChangeDrill(
-                        starter,
-                        item -> Files.createFile(inbox.resolve(item + ".txt")),
-                        () -> Pattern.compile("Importing (\\d+)\\.txt")
-                                .matcher(log.getOut())
-                                .results()
-                                .map(line -> Integer.valueOf(line.group(1)))
-                                .toList())
-                .run();
+    void importsEachFileOnce(CapturedOutput log) throws Exception {
+        var drill = new LeaderChangeDrill(
+                this::start,
+                item -> Files.createFile(inbox.resolve(item + ".txt")),
+                () -> Pattern.compile("Importing (\\d+)\\.txt")
+                        .matcher(log.getOut())
+                        .results()
+                        .map(line -> Integer.valueOf(line.group(1)))
+                        .toList());
+        drill.run();
+    }
+
+    LeaderChangeDrill.Member start(String nodes) {
+        var application = SpringApplication.run(Application.class, arguments(nodes));
+        return new LeaderChangeDrill.Member(application.getBean(CamelContext.class), application);
+    }
+
+    String[] arguments(String nodes) {
+        var properties = LeaderChangeDrill.properties(nodes);
+        properties.put("inbox", inbox.toString());
+        properties.put("server.port", "0");
+        return properties.entrySet().stream().map(each -> "--" + each).toArray(String[]::new);
     }
 }

@@ -26,7 +26,8 @@ final class DrillRun implements AutoCloseable {
 
     private static final Duration LONGEST_WAIT_FOR_WORK = Duration.ofSeconds(2); // four default polls
     private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(3); // more than any default takeover wait
-    private static final Duration LONGEST_LEASE = Duration.ofSeconds(20); // the preset's ttl
+    private static final Duration LONGEST_LEASE = Duration.ofMinutes(1);
+    private static final Duration START_OF_NEXT_ITEM = Duration.ofMillis(75);
     private static final int BACKLOG = 30; // more than an MQTT broker's usual window
 
     private final RedisNodes redis;
@@ -114,7 +115,8 @@ final class DrillRun implements AutoCloseable {
         awaitWork(leader);
         redis.get(0).kill();
         redis.get(0).restartEmpty();
-        items.awaitInOutage(LONGEST_LEASE, () -> !leader.leadsAny()); // with the preset, the term may go on
+        // This wait must not fail: without a takeover wait, the next term can begin unseen.
+        items.awaitInOutage(LONGEST_LEASE, () -> !leader.leadsAny());
         awaitInOutage("Nobody leads although Redis has restarted", leader::leadsAll);
         record(Event.REDIS_EMPTY, items.judge());
     }
@@ -131,6 +133,7 @@ final class DrillRun implements AutoCloseable {
                     "Nothing arrives while the launched JVM leads. Its source and target must be those of the sender and the reader,"
                             + " so neither can be in memory. If it only starts slowly, raise the patience.");
             items.awaitArrival(LONGEST_WAIT_FOR_WORK); // the only sign of work that another JVM gives
+            Thread.sleep(START_OF_NEXT_ITEM.toMillis());
             victim.kill();
             survivor.setDisabled(false);
             awaitInOutage("Nobody has taken over from a dead leader", survivor::leadsAll);

@@ -4,6 +4,7 @@ package io.camelredlock.component.drill;
 import static io.camelredlock.component.drill.DrillBench.POLL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.testkit.LeaderChangeDrill;
@@ -43,6 +44,25 @@ final class DrillRefusalsIT {
         assertRefused(
                 bench.drill(nodes -> bench.contexts.isEmpty() ? bench.sound(nodes) : new Member(bench.contexts.get(0))),
                 "returned a context twice");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("lengthy")
+    void aRefusedLogin() {
+        DrillBench withPassword = new DrillBench(service -> service.setPassword("secret"));
+
+        assertThatThrownBy(withPassword.drill(withPassword::sound)::run)
+                .hasMessageContainingAll("refused the first member's login", "LeaderChangeDrill.properties(nodes)")
+                .hasMessageNotContaining("secret");
+        withPassword.assertNothingRuns();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("lengthy")
+    void lostLeasesWithoutACommonClusterId() {
+        assertRefused(bench.drill(bench::sound).lostLeases(), "clusterId");
     }
 
     @Test
@@ -158,6 +178,10 @@ final class DrillRefusalsIT {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> drill.tolerate(Fault.MISSING, -1))
                 .withMessageStartingWith("maximum");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> LeaderChangeDrill.properties(" "))
+                .withMessageStartingWith("nodes");
+        assertThatNullPointerException().isThrownBy(() -> drill.crashes(null)).withMessage("launcher");
     }
 
     private void assertRefused(LeaderChangeDrill drill, String cause) {

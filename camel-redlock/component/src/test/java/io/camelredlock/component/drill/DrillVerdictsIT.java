@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DrillVerdictsIT {
 
     @RegisterExtension
-    final SideBySide sideBySide = new SideBySide(7);
+    final SideBySide sideBySide = new SideBySide(8);
 
     @TempDir
     Path folder;
@@ -62,6 +62,7 @@ final class DrillVerdictsIT {
                         new Case("a lost item", this::lostItem),
                         new Case("repetitions within their maximum", this::toleratedRepetitions),
                         new Case("repetitions beyond their maximum", this::tooManyRepetitions),
+                        new Case("one maximum for all events", this::maximumForAllEvents),
                         new Case("repetitions at another event", this::repetitionsElsewhere)),
                 each -> each.check().run(new DrillBench()));
     }
@@ -164,6 +165,11 @@ final class DrillVerdictsIT {
 
     private void tooManyRepetitions(DrillBench bench) {
         assertThatThrownBy(repeatsTwoAtNewLeader(bench).tolerate(REPEATED).tolerate(REPEATED, NEW_LEADER, 1)::run)
+                .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1), but at most 1 tolerated");
+    }
+
+    private void maximumForAllEvents(DrillBench bench) {
+        assertThatThrownBy(repeatsTwoAtNewLeader(bench).tolerate(REPEATED, 1)::run)
                 .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1), but at most 1 tolerated");
     }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 public final class DrillCluster implements AutoCloseable {
 
     private static final Duration LONGEST_MEETING = Duration.ofSeconds(20); // two default ttls
-    private static final Duration LONGEST_LAUNCH = Duration.ofMinutes(2);
+    private static final Duration LONGEST_LAUNCH = Duration.ofMinutes(3);
     private static final String CURE =
             " Give each member LeaderChangeDrill.properties(nodes), so that they override its own properties.";
 

@@ -132,7 +132,9 @@ public final class ItemFlow implements AutoCloseable {
         boolean flows = awaitItemFrom(sent.get() + 1) && awaitItemFrom(sent.get() + PROOF_OF_FLOW);
         int end = Math.max(judged, flows ? arrived.length() : sent.get());
         if (flows) {
+            pace.setCatchingUp(true);
             awaitWhileItemsArrive(end, () -> arrived.nextClearBit(judged) >= end);
+            pace.setCatchingUp(false);
         }
         BitSet missing = new BitSet();
         missing.set(judged, end);

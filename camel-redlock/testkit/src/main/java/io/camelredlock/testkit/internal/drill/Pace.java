@@ -12,6 +12,8 @@ import java.util.function.LongSupplier;
  * <p>Each judgement waits for the backlog, so behind a slow route an even sender would make each event longer than the last. The
  * sender may therefore be ahead of the newest arrival by about two seconds of the route's work. But a silent route may be waiting for
  * a batch to fill, or may have lost its backlog. So the brake lets go after an unusually long silence, unless the drill has caused it.
+ * The lead counts from the newest arrival, because older items may be lost or lie in an open group. A route that takes items in any order
+ * can thus leave old ones behind, and gets time to {@linkplain #setCatchingUp catch up}.
  */
 final class Pace {
 
@@ -20,15 +22,23 @@ final class Pace {
     private static final Duration SHORTEST_HOLD = Duration.ofSeconds(1);
     private static final int REMEMBERED = 40;
 
+    /** A route keeps up if it takes so many of the 40 items that the sender offers in two seconds, and fewer wait. */
+    private static final int NEARLY_ALL = 30;
+
+    /** A start or a change of leader holds the sender back once or twice. A slow route does so again and again. */
+    private static final int HOLDS_OF_A_SLOW_ROUTE = 3;
+
     /** A reading that has found new items. */
-    private record Arrival(long at, long silence, int items, int backlog) {}
+    private record Arrival(long at, long silence, int items, int backlog, boolean heldSender) {}
 
     private final LongSupplier clock;
     private final Duration longestHold;
     private final List<Arrival> recent = new ArrayList<>();
     private int arrived;
     private int limit = Integer.MAX_VALUE;
+    private boolean keepsUp;
     private boolean outage;
+    private boolean catchingUp;
     private long silentSince;
     private long askedAt;
     private long held;
@@ -48,7 +58,9 @@ final class Pace {
             return;
         }
         long now = clock.getAsLong();
-        recent.add(new Arrival(now, outage ? 0 : now - silentSince, items - arrived, sent - newest - 1));
+        int backlog = sent - newest - 1;
+        boolean starved = catchingUp && now - silentSince >= usualSilence().toNanos();
+        recent.add(new Arrival(now, outage || starved ? 0 : now - silentSince, items - arrived, backlog, held > 0));
         if (recent.size() > REMEMBERED) {
             recent.remove(0);
         }
@@ -58,6 +70,7 @@ final class Pace {
                 .sum();
         arrived = items;
         limit = newest + SHORTEST_LEAD + lately;
+        keepsUp = lately >= NEARLY_ALL && backlog < lately;
         endGap();
         beginSilence();
     }
@@ -66,6 +79,11 @@ final class Pace {
     synchronized void setOutage(boolean outage) {
         this.outage = outage;
         beginSilence();
+    }
+
+    /** Says whether the drill waits for old items. A slow route gets no new ones meanwhile, because it might always prefer those. */
+    synchronized void setCatchingUp(boolean catchingUp) {
+        this.catchingUp = catchingUp;
     }
 
     private void beginSilence() {
@@ -77,8 +95,9 @@ final class Pace {
     /** Lets the sender pass with this item, or counts the time for which it is held back. */
     synchronized boolean tryPass(int item) {
         long now = clock.getAsLong();
-        boolean holds =
-                item > limit && (outage || now - silentSince < usualSilence().toNanos());
+        boolean isSlow = recent.stream().filter(Arrival::heldSender).count() >= HOLDS_OF_A_SLOW_ROUTE;
+        boolean isAhead = (item > limit && (outage || !keepsUp)) || (catchingUp && isSlow);
+        boolean holds = isAhead && (outage || now - silentSince < usualSilence().toNanos());
         held += holds ? now - askedAt : 0;
         askedAt = now;
         return !holds;
