@@ -66,13 +66,11 @@ final class RouteFindingsTest {
         start(r -> risky(r, "inbox"));
 
         assertThat(Findings.of(context)).containsExactly("inbox:move-failed", "inbox:pre-move");
-        assertThat(admin.findings())
-                .endsWith(new RouteFinding(
-                        "pre-move",
-                        "inbox",
-                        "Route 'inbox' can lose messages: a good exchange fails if its leadership has ended, and its"
-                                + " consumer does not find the file again.",
-                        "Remove preMove."));
+        RouteFinding last = admin.findings().get(1);
+        assertThat(last.harm())
+                .isEqualTo("Route 'inbox' can lose messages: a good exchange fails if its leadership has ended, and its"
+                        + " consumer does not find the file again.");
+        assertThat(last.cure()).startsWith("Remove preMove, and ").endsWith(".");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
 import io.camelredlock.testkit.LeaderChangeDrill;
 import jakarta.jms.ConnectionFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
@@ -246,6 +247,21 @@ final class SourceFindingsTest extends RoutesAtRest {
                         "async:early-acknowledgement",
                         "overridden:early-acknowledgement",
                         "plain:early-acknowledgement");
+    }
+
+    /** The module sources runs the sample of the page. */
+    @Test
+    void aCureAdvisesTheHandlerThatThePagePrints(@TempDir Path folder) throws Exception {
+        String page = Files.readString(Path.of("../..", "src-docs/reference/findings.md"));
+        String lastStep = page.lines().filter(line -> line.contains("file:{{rejected}}")).findFirst().orElseThrow();
+
+        findingsOf(r -> {
+            led(r, "folder", "file:" + folder + "?moveFailed=bad&delete=true");
+            led(r, "kafka", "kafka:a?groupId=b");
+        });
+
+        assertThat(List.of(cureOf("folder"), cureOf("kafka")))
+                .allSatisfy(cure -> assertThat(cure).contains(".handled(true).useOriginalMessage()" + lastStep.strip().replace(";", "")));
     }
 
     @Test

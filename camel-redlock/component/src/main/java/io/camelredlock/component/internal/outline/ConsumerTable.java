@@ -160,9 +160,9 @@ public final class ConsumerTable {
                         + ". A request that joins this transaction gets no reply, so send it through another connection factory"
                 : "If the route waits for a reply over JMS, which a transaction would hold up, set"
                         + " acknowledgementModeName=CLIENT_ACKNOWLEDGE on the consumer. Its sends can then repeat, and on Artemis it needs"
-                        + " a handler for bad messages and connections that are neither pooled nor cached. For any other route, set "
+                        + " a handler for bad messages and connections that are neither pooled nor cached. Set "
                         + TRANSACTED
-                        + ", and give the broker a dead letter queue";
+                        + " of any other route, and give the broker a dead letter queue";
         broker(row, acknowledgesLate, row.is("subscriptionDurable", true), cure);
     }
 
@@ -445,9 +445,9 @@ public final class ConsumerTable {
                 !row.is("manualAcksEnabled", true) || !row.is(clean, false) || row.is("qos", 0),
                 FindingId.MQTT_NO_REDELIVERY,
                 "does not get the message again",
-                "Use paho-mqtt5: with manualAcksEnabled=true and a durable session, as the manual's guide for subscribers does."
-                        + " Or only forward the message to a queue, and do the work there. A lost lease then still loses"
-                        + " what a leader has received but not forwarded, so a clustered route keeps this finding: acknowledge it");
+                "Forward it to a queue, and do the work there. A lost lease then still loses what a leader has received but not"
+ + " forwarded, so a clustered route keeps this finding: acknowledge it. To lose nothing, use paho-mqtt5: with"
+ + " manualAcksEnabled=true and a durable session instead, as the manual's guide for subscribers does");
         row.harmsClusterIf(
                 row.is(clean, false) && row.is("qos", 2),
                 FindingId.MQTT_QOS_2,

@@ -88,9 +88,9 @@ class ConsumerTableTest {
             pulsar:persistent://a/b/c?maxRedeliverCount=3 | CAN_WAIT RECEIVES_COPIES ||
             pulsar:persistent://a/b/c?ackTimeoutMillis=0 | CAN_WAIT ||
             pulsar:non-persistent://a/b/c | CAN_WAIT RECEIVES_COPIES || persistent topic
-            paho:a | '' || forward the message
+            paho:a | '' || Forward it
             paho:a?manualAcksEnabled=true&cleanSession=false | '' ||
-            paho-mqtt5:a?manualAcksEnabled=true | '' || forward the message
+            paho-mqtt5:a?manualAcksEnabled=true | '' || Forward it
             paho-mqtt5:a?manualAcksEnabled=true&cleanStart=false | '' ||
             quartz:a | '' ||
             """;
