@@ -33,9 +33,10 @@ final class StarterTwinsIT {
 
     private static final List<String> AUTO_CONFIGURATIONS =
             ImportCandidates.load(AutoConfiguration.class, null).getCandidates();
+    private static final boolean IS_BOOT_3 = SpringBootVersion.getVersion().startsWith("3.");
     private static final String ORDER = "order of auto-configurations";
     private static final String MOVED_OR_NEW =
-            "((Data)?Redis|(Lettuce)?Metrics|SimpleMetricsExport|CompositeMeterRegistry|AvailabilityProbes)AutoConfiguration";
+            "((Data)?Redis|(Lettuce)?(Metrics|Observation)|SimpleMetricsExport|CompositeMeterRegistry|AvailabilityProbes)AutoConfiguration";
 
     @AutoClose
     private final RedisNodes redis = RedisNodes.start(1);
@@ -54,17 +55,23 @@ final class StarterTwinsIT {
                 .allow(
                         "The probes are on, and the group `readiness` includes `redlockReadiness`.",
                         aspects("health/readiness indicator redlockReadiness")
-                                .or((boot, found) -> boot.startsWith("3.") && isOfProbes(found)))
+                                .or((boot, found) -> IS_BOOT_3 && isOfProbes(found)))
                 .allow(
-                        "Spring Boot configures Redis earlier, and with it the meters.",
+                        "Spring Boot configures Redis earlier, and with it the meters or observations.",
                         (boot, found) -> found.aspect().equals(ORDER)
                                 && unmoved(found.without()).equals(unmoved(found.with())));
+        if (!IS_BOOT_3) {
+            twins.allow(
+                    "Camel declares no bean `camelReadinessStateHealthIndicator`.",
+                    aspects("bean camelReadinessStateHealthIndicator"));
+        }
 
         Observations plain = twins.compare(SpringBootVersion.getVersion(), this::observe);
 
         assertThat(plain.get("type of health")).singleElement().asString().startsWith("SystemHealth");
         assertThat(plain.get("bean redisTemplate")).isNotEmpty();
-        twins.checkTable(Twins.PAGE, "the starter"::equals);
+        twins.checkTable(
+                Twins.PAGE, feature -> IS_BOOT_3 ? feature.equals("the starter") : feature.startsWith("the starter"));
     }
 
     private static BiPredicate<String, Difference> aspects(String pattern) {

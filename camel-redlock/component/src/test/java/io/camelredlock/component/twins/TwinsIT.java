@@ -132,7 +132,7 @@ final class TwinsIT {
                     "the manual lists the differences",
                     () -> twins.checkTable(
                             Twins.PAGE,
-                            feature -> !feature.contains("@OncePerTick") && !feature.equals("the starter"))));
+                            feature -> !feature.contains("@OncePerTick") && !feature.startsWith("the starter"))));
         }
         return tests;
     }
