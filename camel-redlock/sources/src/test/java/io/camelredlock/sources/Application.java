@@ -8,92 +8,100 @@ import io.camelredlock.component.RouteFinding;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
 import io.camelredlock.testkit.FreePorts;
-import io.camelredlock.testkit.LeaderChangeDrill;
+import io.camelredlock.testkit.JvmProcess;
+import io.camelredlock.testkit.LeaderChangeDrill.Member;
+import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 
-/** What a user builds from a row: members with default options, whose route works on each item in two steps. */
-final class Application {
+/**
+ * What a user builds from a row: members with default options, whose route checks each item and then stores it.
+ *
+ * @param begun hears of each item whose check begins in this JVM
+ * @param stored hears of each item that any member stores
+ */
+record Application(Row row, Map<String, String> placeholders, IntConsumer begun, IntConsumer stored) {
 
-    private static final Duration INTERVAL = Duration.ofMillis(100);
+    private static final Duration CHECK = Duration.ofMillis(150);
 
-    /** The two steps fill most of the time between two items, so that most changes of leader meet running work. */
-    private static final Duration STEP = Duration.ofMillis(35);
+    /** A real target answers some time after it has the item. A fault in that time is what repeats an item. */
+    private static final Duration ANSWER = Duration.ofMillis(50);
 
-    /** Enough for a login on a busy machine, but less than the 45 s after which Kafka or Camel gives up on a consumer. */
-    private static final Duration LONG_PATIENCE = Duration.ofSeconds(30);
+    private static final String STORED = "stored ";
 
-    private static final int USUAL_BACKLOG = 10;
-    private static final Duration BRAKE_PER_ITEM = Duration.ofMillis(25);
-
-    private final Row row;
-    private final Source source;
-    private final Queue<Integer> begun = new ConcurrentLinkedQueue<>();
-    private final Queue<Integer> stored = new ConcurrentLinkedQueue<>();
-
-    Application(Row row, Source source) {
-        this.row = row;
-        this.source = source;
+    /** Runs the member that {@link #launch} describes. */
+    public static void main(String[] arguments) throws Exception {
+        Map<String, String> placeholders = Stream.of(arguments)
+                .skip(2)
+                .map(pair -> pair.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        new Application(Row.of(arguments[0]), placeholders, item -> {}, item -> System.out.println(STORED + item))
+                .start(arguments[1]);
+        System.in.transferTo(OutputStream.nullOutputStream());
     }
 
-    LeaderChangeDrill drill() {
-        LeaderChangeDrill drill = new LeaderChangeDrill(this::startMember, this::send, () -> List.copyOf(stored));
-        if (!row.admitsLoss()) { // each loss costs the whole patience
-            drill.patience(LONG_PATIENCE);
-        }
-        return row.tolerateIn(drill).interval(INTERVAL);
+    JvmProcess launch(String nodes) {
+        Stream<String> pairs = placeholders.entrySet().stream().map(pair -> pair.getKey() + "=" + pair.getValue());
+        return JvmProcess.of(Application.class)
+                .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m")
+                .arguments(Stream.concat(Stream.of(row.source(), nodes), pairs).toArray(String[]::new))
+                .onLine(line -> {
+                    if (line.startsWith(STORED)) {
+                        stored.accept(Integer.parseInt(line.substring(STORED.length())));
+                    }
+                })
+                .start();
     }
 
-    /** Returns the items whose work began and never ended. */
-    Collection<Integer> cutOff() {
-        return begun.stream().filter(item -> !stored.contains(item)).toList();
-    }
-
-    /** Slows down for a route that falls behind. Each event waits for the backlog, which on a busy machine would grow without end. */
-    private void send(int item) throws Exception {
-        int backlog = item - stored.stream().max(Integer::compare).orElse(0);
-        Thread.sleep(Math.max(0, backlog - USUAL_BACKLOG) * BRAKE_PER_ITEM.toMillis());
-        source.send(item);
+    Member start(String nodes) throws Exception {
+        Member member = newMember(nodes);
+        member.camel().start();
+        return member;
     }
 
     /** Asks a member that starts no route, as the manual's test does. */
     List<RouteFinding> findings() throws Exception {
-        try (CamelContext camel = newMember("localhost:" + FreePorts.next())) {
-            camel.setAutoStartup(false);
-            camel.start();
-            return new RedlockAdmin(camel, null, "a test").findings();
+        Member member = newMember("localhost:" + FreePorts.next());
+        try (AutoCloseable application = member.application()) {
+            member.camel().setAutoStartup(false);
+            member.camel().start();
+            return new RedlockAdmin(member.camel(), null, "a test").findings();
         }
     }
 
-    private LeaderChangeDrill.Member startMember(String nodes) throws Exception {
-        CamelContext camel = newMember(nodes);
-        camel.start();
-        return new LeaderChangeDrill.Member(camel);
-    }
-
-    private CamelContext newMember(String nodes) throws Exception {
+    private Member newMember(String nodes) throws Exception {
         CamelContext camel = new DefaultCamelContext();
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes);
+        cluster.setClusterId("shop");
         camel.addService(cluster);
-        source.placeholders().forEach(camel.getPropertiesComponent()::addInitialProperty);
-        source.equip(camel);
+        placeholders.forEach(camel.getPropertiesComponent()::addInitialProperty);
+        AutoCloseable clients = Clients.addTo(camel, row.scheme());
         if (row.hasGuidesComponent()) {
             camel.addComponent(
                     row.scheme(), row.scheme().equals("paho") ? new Mqtt3Subscriber() : new Mqtt5Subscriber());
         }
+        if (row.clearsRepository()) {
+            camel.addRoutes(new ClearAtEachTerm());
+        }
         RouteBuilder.addRoutes(camel, routes -> addRoute(camel, routes));
-        return camel;
+        return new Member(camel, () -> {
+            try (clients) {
+                camel.close();
+            }
+        });
     }
 
     private void addRoute(CamelContext camel, RouteBuilder routes) {
@@ -114,16 +122,21 @@ final class Application {
             route.to("direct:work");
             route = routes.from("direct:work");
         }
-        route.process(this::begin).process(this::store);
+        route.process(exchange -> step(exchange, begun, CHECK)).process(exchange -> step(exchange, stored, ANSWER));
     }
 
-    private void begin(Exchange exchange) throws InterruptedException {
-        begun.add(source.itemIn(exchange.getMessage()));
-        Thread.sleep(STEP.toMillis());
+    private void step(Exchange exchange, IntConsumer listener, Duration length) throws InterruptedException {
+        listener.accept(Clients.itemIn(exchange.getMessage(), row.scheme()));
+        Thread.sleep(length.toMillis());
     }
 
-    private void store(Exchange exchange) throws InterruptedException {
-        Thread.sleep(STEP.toMillis());
-        stored.add(source.itemIn(exchange.getMessage()));
+    /** The cure of the finding {@code s3-keeps-objects-in-progress}. */
+    private static final class ClearAtEachTerm extends RouteBuilder {
+
+        @Override
+        public void configure() {
+            bindToRegistry("inProgress", MemoryIdempotentRepository.memoryIdempotentRepository(10000));
+            from("redlock:orders").filter(body().isEqualTo("gained")).to("bean:inProgress?method=clear");
+        }
     }
 }

@@ -9,37 +9,32 @@ import java.util.Map;
 import java.util.function.Function;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.utils.VersionLoader;
-import org.apache.camel.CamelContext;
-import org.apache.camel.component.jms.JmsComponent;
 
 /** A queue or topic of Artemis, which the members reach over TCP. */
 final class JmsSource implements Source {
 
     private final JmsBroker broker = new JmsBroker();
+    private final int port;
     private final ActiveMQConnectionFactory connections;
     private final JMSContext sender;
     private final Destination destination;
 
     JmsSource(Path folder, Function<JMSContext, Destination> destination) throws Exception {
         broker.startWithJournal(folder);
-        connections = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + broker.listen());
+        port = broker.listen();
+        connections = Clients.artemis(port);
         sender = connections.createContext();
         this.destination = destination.apply(sender);
     }
 
     @Override
     public Map<String, String> placeholders() {
-        return Map.of();
+        return Map.of("port", Integer.toString(port));
     }
 
     @Override
     public void send(int item) {
         sender.createProducer().send(destination, Integer.toString(item));
-    }
-
-    @Override
-    public void equip(CamelContext member) {
-        member.addComponent("jms", JmsComponent.jmsComponent(connections));
     }
 
     @Override

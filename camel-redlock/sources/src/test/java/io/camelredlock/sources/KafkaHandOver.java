@@ -102,11 +102,8 @@ final class KafkaHandOver {
             cluster.setNodes(nodes);
             camel.addService(cluster);
             kafka.placeholders().forEach(camel.getPropertiesComponent()::addInitialProperty);
-            String uri = Row.all().stream()
-                    .map(Row::uri)
-                    .filter(each -> each.startsWith("kafka:"))
-                    .findAny()
-                    .orElseThrow()
+            String uri = Row.of("Kafka")
+                    .uri()
                     .replaceFirst("&pollTimeoutMs=\\d+", "")
                     .replace("groupId=", "pollTimeoutMs=" + pollTimeout + "&groupId=" + pollTimeout);
             RouteBuilder.addRoutes(

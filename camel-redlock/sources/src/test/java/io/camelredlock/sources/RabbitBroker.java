@@ -61,6 +61,10 @@ final class RabbitBroker implements AutoCloseable {
         return command;
     }
 
+    int port() {
+        return port;
+    }
+
     /** Returns connections for a member's registry. The caller destroys them. */
     CachingConnectionFactory newConnections() {
         return new CachingConnectionFactory(HOST, port);

@@ -1,87 +1,136 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
-import io.camelredlock.testkit.LeaderChangeDrill;
 import io.camelredlock.testkit.LeaderChangeDrill.Event;
 import io.camelredlock.testkit.LeaderChangeDrill.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A row of the manual's table of sources. The drills have no options and no tolerances of their own, so they cannot differ from the page.
+ * A row of the manual's table of sources, with the section that it links to. The drills have no options and no tolerances of their own,
+ * so they cannot differ from the page. In a cell, only a bold "loses" or "repeats" counts, and "up to N" behind it limits the items of
+ * each event.
  *
- * @param copy the URI in backticks, and then what else the route needs, separated by commas
- * @param admits the faults; only a bold "loses" or "repeats" counts, and "up to N" behind it limits the items of each change
- * @param tested the release of the Camel component, and then the server
+ * @param section has the URI in a code block, a sentence that begins with "Add" and one that begins with "Tested with"
  */
-record Row(String source, String copy, String admits, String tested) {
+record Row(String source, String orderly, String lostLease, String crash, String section) {
 
     private static final Path PAGE = Path.of("../..", "src-docs/reference/sources.md");
-    private static final Pattern FAULT = Pattern.compile("\\*\\*(loses|repeats)\\*\\*(?: up to (\\d+))?");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[(.+?)]\\(#.+?\\) \\|(.+)\\|(.+)\\|(.+)\\|$");
 
     static List<Row> all() throws IOException {
-        return Files.readAllLines(PAGE).stream()
-                .filter(line -> line.startsWith("|"))
-                .skip(2)
-                .map(line -> line.split(" ?\\| ?", -1))
-                .map(cells -> new Row(cells[1], cells[2], cells[3], cells[4]))
+        String page = Files.readString(PAGE);
+        return ROW.matcher(page)
+                .results()
+                .map(row ->
+                        new Row(row.group(1), row.group(2), row.group(3), row.group(4), section(page, row.group(1))))
                 .toList();
     }
 
+    static Row of(String source) throws IOException {
+        return all().stream().filter(row -> row.source.equals(source)).findAny().orElseThrow();
+    }
+
+    private static String section(String page, String heading) {
+        return find("(?s)\n## " + heading + "\n(.*?)(?:\n## |$)", page);
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher found = Pattern.compile(pattern).matcher(text);
+        if (!found.find()) {
+            throw new IllegalStateException(PAGE + " lacks " + pattern + " in: " + text);
+        }
+        return found.group(1);
+    }
+
+    /** Returns this row for a user who leaves out what the pattern matches. */
+    Row without(String pattern) {
+        return new Row(source, orderly, lostLease, crash, section.replaceAll(pattern, ""));
+    }
+
+    /** Returns the URI behind {@code master:orders:}. */
     String uri() {
-        return copy.substring(1, copy.indexOf('`', 1));
+        return find("```text\nmaster:orders:(.+)\n```", section);
     }
 
     String scheme() {
         return uri().substring(0, uri().indexOf(':'));
     }
 
+    /** Returns the release of the Camel component, and then the server. */
+    String tested() {
+        return find("Tested with (.+?)\\.\\s", section);
+    }
+
     boolean hasPolicy() {
-        return copy.contains(", the policy");
+        return adds("the policy");
     }
 
     boolean stopsConsumerFirst() {
-        return copy.contains(", `stopConsumerFirst`");
+        return adds("`stopConsumerFirst`");
     }
 
     boolean hasGuidesComponent() {
-        return copy.contains(", [the guide's component]");
+        return adds("[the guide's component]");
+    }
+
+    boolean clearsRepository() {
+        return adds("[the route that clears `inProgress`");
     }
 
     boolean hasOneStep() {
-        return copy.contains(", [one step]");
+        return adds("only the step below");
     }
 
     boolean callsWork() {
-        return copy.contains(", the single step `to(\"direct:work\")`");
+        return adds("only the step `to(\"direct:work\")`");
     }
 
-    /** Returns the ids of the findings that the text below the table names for this source. */
-    List<String> acknowledged() throws IOException {
-        return Pattern.compile("`([\\w-]+)` for (?:the )?" + Pattern.quote(source))
-                .matcher(Files.readString(PAGE))
+    private boolean adds(String words) {
+        return find("\nAdd (.*?)\\.\\s", section).contains(words);
+    }
+
+    /** Returns the ids of the findings that remain. */
+    List<String> acknowledged() {
+        return Pattern.compile("Acknowledge the finding \\[`([\\w-]+)`")
+                .matcher(section)
                 .results()
                 .map(named -> named.group(1))
                 .toList();
     }
 
-    boolean admitsLoss() {
-        return admits.contains("**loses**");
+    /** Returns how many items the page admits. It admits no standstill, and no fault while the leader stays. */
+    int admitted(Fault fault, Event event) {
+        if (fault == Fault.STANDSTILL) {
+            return 0;
+        }
+        String verb = fault == Fault.MISSING ? "loses" : "repeats";
+        Matcher admitted =
+                Pattern.compile("\\*\\*" + verb + "\\*\\*(?: up to (\\d+))?").matcher(cellOf(event));
+        if (!admitted.find()) {
+            return 0;
+        }
+        return admitted.group(1) == null ? Integer.MAX_VALUE : Integer.parseInt(admitted.group(1));
     }
 
-    /** No row admits a standstill, or a fault while the leader stays. */
-    LeaderChangeDrill tolerateIn(LeaderChangeDrill drill) {
-        for (Matcher admitted = FAULT.matcher(admits); admitted.find(); ) {
-            Fault fault = admitted.group(1).equals("loses") ? Fault.MISSING : Fault.REPEATED;
-            int most = admitted.group(2) == null ? Integer.MAX_VALUE : Integer.parseInt(admitted.group(2));
-            EnumSet.complementOf(EnumSet.of(Event.NO_CHANGE)).forEach(event -> drill.tolerate(fault, event, most));
-        }
-        return drill;
+    /** Returns for how long the server keeps the items from the successor of a crashed leader. */
+    Duration admittedWait() {
+        Matcher wait = Pattern.compile("\\*\\*waits\\*\\* (\\d+) s").matcher(crash);
+        return Duration.ofSeconds(wait.find() ? Integer.parseInt(wait.group(1)) : 0);
+    }
+
+    private String cellOf(Event event) {
+        return switch (event) {
+            case NO_CHANGE -> "";
+            case NEW_LEADER, SECOND_TERM, NO_LEADER, DEPLOYMENT -> orderly;
+            case CUT_OFF, COMEBACK, REDIS_AWAY, REDIS_EMPTY -> lostLease;
+            case CRASH -> crash;
+        };
     }
 
     @Override

@@ -49,8 +49,16 @@ final class S3Server implements AutoCloseable {
         return "-" + part + ".port.grpc=" + grpc;
     }
 
-    /** Returns a client for a member's registry. It names all that the SDK would otherwise ask other hosts for. */
+    int port() {
+        return port;
+    }
+
     S3Client newClient() {
+        return newClient(port);
+    }
+
+    /** Returns a client for a member's registry. It names all that the SDK would otherwise ask other hosts for. */
+    static S3Client newClient(int port) {
         return S3Client.builder()
                 .endpointOverride(URI.create("http://" + HOST + ":" + port))
                 .forcePathStyle(true)

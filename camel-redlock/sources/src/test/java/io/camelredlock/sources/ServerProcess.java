@@ -37,8 +37,8 @@ final class ServerProcess implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(500))
                 .dontCatchUncaughtExceptions()
                 .failFast(() -> assertThat(process.isAlive())
-                        .withFailMessage(() ->
-                                name + " has ended. If it is missing, '.ci/run sources' installs it.\n" + contentOf(log))
+                        .withFailMessage(() -> name + " has ended. If it is missing, '.ci/run sources' installs it.\n"
+                                + contentOf(log))
                         .isTrue())
                 .ignoreExceptions()
                 .untilAsserted(request);

@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.camel.CamelContext;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,15 +30,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("scenario")
 @Tag("sources")
-@Execution(ExecutionMode.CONCURRENT) // four at a time, by the settings in the test jar of the component
+@Execution(ExecutionMode.CONCURRENT)
 final class SourcesIT {
 
     private static final Map<String, Server> SERVERS = Map.ofEntries(
-            server("folder", FolderSource::new),
-            server("FTP", FtpSource::new),
+            server("Folder", FolderSource::new),
+            server("FTP", folder -> new FtpSource(folder, "ftp")),
+            server("SFTP", folder -> new FtpSource(folder, "sftp")),
+            server("S3", BucketSource::new),
+            server("IMAP", folder -> new MailSource()),
             server("SQL", TableSource::new),
+            server("JPA", TableSource::new),
             server("JMS queue", folder -> new JmsSource(folder, jms -> jms.createQueue("orders"))),
             server("JMS topic", folder -> new JmsSource(folder, jms -> jms.createTopic("readings"))),
+            server("RabbitMQ", RabbitSource::new),
             server("Kafka", KafkaSource::new),
             server("MQTT 5", folder -> new MqttSource(new Mosquitto(folder))),
             server("MQTT 3", folder -> new MqttSource(new Mosquitto(folder))),
@@ -75,28 +82,40 @@ final class SourcesIT {
 
     @ParameterizedTest
     @MethodSource("rows")
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void theRouteDoesWhatItsRowSays(Row row, @TempDir Path folder) throws Exception {
+        Thread.currentThread().setName(row.source()); // tells the drills apart in the log
         try (Source source = SERVERS.get(row.source()).start(folder)) {
             assertThat(row.tested()).startsWith(releaseOf(row.scheme())).endsWith(source.server());
-            Application application = new Application(row, source);
-            assertThat(application.findings()).map(RouteFinding::id).isEqualTo(row.acknowledged());
+            Rehearsal rehearsal = new Rehearsal(row, source);
+            assertThat(rehearsal.findings()).map(RouteFinding::id).isEqualTo(row.acknowledged());
 
-            Report report = application.drill().run();
+            Report report = rehearsal.drill().run();
 
             System.out.println(row + "\n" + report);
             // A row that admits a loss between two leaders admits none of running work.
-            assertThat(application.cutOff()).as("items that were cut off").isEmpty();
-            assertThat(report.count(Fault.MISSING, Event.NO_LEADER) > 0).isEqualTo(row.admitsLoss());
+            assertThat(rehearsal.cutOff()).as("items that were cut off").isEmpty();
+            assertThatAnAdmittedLossHappened(row, report, Event.NO_LEADER);
+            assertThatAnAdmittedLossHappened(row, report, Event.CUT_OFF, Event.REDIS_AWAY, Event.REDIS_EMPTY);
+            assertThatAnAdmittedLossHappened(row, report, Event.CRASH);
+        }
+    }
+
+    /** Repeats are not demanded, because they depend on the moment of the fault. */
+    private static void assertThatAnAdmittedLossHappened(Row row, Report report, Event... events) {
+        if (row.admitted(Fault.MISSING, events[0]) > 0) {
+            assertThat(events)
+                    .as("events of %s", row)
+                    .anyMatch(event -> report.count(Fault.MISSING, event) > 0, "loses items");
         }
     }
 
     @Test
     void aPlainDebeziumRouteIsSentToItsRow(@TempDir Path folder) throws Exception {
-        Row advised = Row.all().stream().filter(Row::hasOneStep).findAny().orElseThrow();
-        Row plain = new Row(advised.source(), "`" + advised.uri() + "`", "", "");
+        Row plain = Row.of("Debezium").without("the policy|only the step below");
 
         try (Source source = SERVERS.get(plain.source()).start(folder)) {
-            assertThat(new Application(plain, source).findings())
+            assertThat(new Rehearsal(plain, source).findings())
                     .singleElement()
                     .satisfies(found -> assertThat(found.cure()).contains("Debezium", "its row"));
         }

@@ -8,8 +8,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
-import org.apache.camel.CamelContext;
-import org.apache.camel.Message;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The table "orders" of a PostgreSQL, which ends with this JVM. */
@@ -37,22 +35,13 @@ final class TableSource implements Source {
                 "user", database.getUser(),
                 "password", "unchecked",
                 "database", database.getDatabaseName(),
+                "entity", Purchase.class.getName(),
                 "folder", folder.toString());
     }
 
     @Override
     public void send(int item) throws SQLException {
         execute("insert into orders values (" + item + ")");
-    }
-
-    @Override
-    public void equip(CamelContext member) {
-        member.getRegistry().bind("dataSource", database);
-    }
-
-    @Override
-    public int itemIn(Message message) {
-        return (Integer) message.getBody(Map.class).get("id");
     }
 
     private void execute(String sql) throws SQLException {
