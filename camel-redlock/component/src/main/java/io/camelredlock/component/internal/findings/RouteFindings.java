@@ -150,7 +150,8 @@ public final class RouteFindings extends LifecycleStrategySupport {
                 hasChanged.set(true);
                 checked.forgetRisks();
                 checked.risks(this::check);
-                if (outlines.find(route).filter(Checks::concernsCallers).isPresent()) {
+                if (outlines.find(route).filter(Checks::concernsCallers).isPresent()
+                        && context.hasService(OurClusterService.class) != null) {
                     checkCallersOf(route);
                 }
             }
@@ -162,22 +163,19 @@ public final class RouteFindings extends LifecycleStrategySupport {
      * used up their allowance, a route gets its warning from the nearest caller, and the next {@link #list} checks the others.
      */
     private void checkCallersOf(Route called) {
-        if (context.hasService(OurClusterService.class) == null) {
-            return;
-        }
-        Stream<CheckedRoute> callers = known(outlines.links().sendersTo(called))
-                .filter(caller -> RouteNamespaces.stopsWithLeadership(caller.route));
-        boolean isUsedUp = stepsOfCallers.get() > MOST_STEPS_OF_CALLERS;
-        if (isUsedUp) {
-            callers = callers.filter(caller -> !caller.route.equals(called))
-                    .filter(caller ->
-                            !RouteNamespaces.stopsByPolicy(called) || RouteNamespaces.shareOne(caller.route, called))
-                    .limit(1);
-        }
-        callers.forEach(caller -> outlines.find(caller.route).ifPresent(outline -> {
-            stepsOfCallers.addAndGet(isUsedUp ? 0 : outline.root().reach().size());
-            Checks.OF_CLUSTERED_CALLERS.forEach(check -> run(check, outline, caller));
-        }));
+        boolean checksAll = stepsOfCallers.get() <= MOST_STEPS_OF_CALLERS;
+        known(outlines.links().sendersTo(called))
+                .filter(caller -> RouteNamespaces.stopsWithLeadership(caller.route))
+                .filter(caller -> checksAll || canWarnOf(caller.route, called))
+                .limit(checksAll ? Long.MAX_VALUE : 1)
+                .forEach(caller -> outlines.find(caller.route).ifPresent(outline -> {
+                    stepsOfCallers.addAndGet(checksAll ? outline.root().reach().size() : 0);
+                    Checks.OF_CLUSTERED_CALLERS.forEach(check -> run(check, outline, caller));
+                }));
+    }
+
+    private static boolean canWarnOf(Route one, Route called) {
+        return !one.equals(called) && (!RouteNamespaces.stopsByPolicy(called) || RouteNamespaces.shareOne(one, called));
     }
 
     @Override

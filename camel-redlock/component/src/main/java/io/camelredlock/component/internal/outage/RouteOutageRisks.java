@@ -67,7 +67,7 @@ record RouteOutageRisks(
         OutlineStep root = outline.root();
         boolean hasLocks = outline.mayTakeLeases() && root.reachesLock(); // a dead letter has failed already
         boolean reachesConsumer = hasLocks
-                && OF_WAIT.stream().noneMatch(handlers -> handlers.areReachedBy(root))
+                && OF_WAIT.stream().allMatch(kind -> kind.of(root, any -> true).isEmpty())
                 && !DETACHED_LOCKS.findsFrom(root);
         return new RouteOutageRisks(
                 source,
@@ -75,7 +75,7 @@ record RouteOutageRisks(
                 reachesConsumer
                         && source.has(Trait.REDELIVERS)
                         && source.lossWhilePaused().isEmpty(),
-                isLed && !OF_TERM.areReachedBy(root) && source.has(Trait.REDELIVERS),
+                isLed && OF_TERM.of(root, any -> true).isEmpty() && source.has(Trait.REDELIVERS),
                 ofConsumer(route.getEndpoint()),
                 ofDelivery(source, hasLocks, reachesConsumer),
                 AROUND_LOCKS.firstOfEach(root, any -> true).stream()

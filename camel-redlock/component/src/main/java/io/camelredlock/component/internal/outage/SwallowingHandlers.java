@@ -56,10 +56,6 @@ final class SwallowingHandlers {
         return risks.values().stream();
     }
 
-    boolean areReachedBy(OutlineStep route) {
-        return owners.findsFrom(route);
-    }
-
     /** Returns the first handler of each kind and type that the route reaches, among those whose owner counts. */
     List<Catcher> of(OutlineStep route, Predicate<OutlineStep> counts) {
         return owners.firstOfEach(route, counts).stream()

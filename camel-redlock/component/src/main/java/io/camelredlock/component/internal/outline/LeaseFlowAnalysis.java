@@ -106,7 +106,8 @@ final class LeaseFlowAnalysis {
     LeaseFlowAnalysis(OutlineStep root, boolean hasKeyOfFile, boolean isRough) {
         this.root = root;
         this.isRough = isRough;
-        this.allowance = isRough ? Long.MAX_VALUE : ALLOWANCE / Math.max(1, root.surroundings.routeCount());
+        int routes = Math.max(1, root.surroundings.routeCount().getAsInt());
+        this.allowance = isRough ? Long.MAX_VALUE : ALLOWANCE / routes;
         call(root, hasKeyOfFile ? unnamedLease(true) : State.NONE);
         for (Call next = postponed.poll(); next != null; next = postponed.poll()) {
             visit(next.route, next.before);
@@ -191,9 +192,6 @@ final class LeaseFlowAnalysis {
      * look the same here, and so one of them counts as held.
      */
     private State release(OutlineStep step, State before) {
-        if (before.leases.isEmpty() || step.targets.isEmpty()) {
-            return before;
-        }
         return step.targets.stream()
                 .filter(target -> StepUris.endsLock(step.context(), target))
                 .flatMap(target -> before.leases.stream()
@@ -295,9 +293,7 @@ final class LeaseFlowAnalysis {
             after = visit(route, before);
         } else {
             for (OutlineStep step : route.reach()) {
-                if (--allowance < 0) {
-                    break;
-                }
+                allowance--;
                 note(step, after);
                 after = take(step, after);
             }

@@ -9,6 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,19 +42,17 @@ public final class OutlineStep {
     /** Where a step sends. The endpoint is null unless Camel has bound the step to one. */
     public record Target(String uri, @Nullable Endpoint endpoint) {}
 
-    /** What all steps of one context share. */
-    interface Surroundings {
-
-        CamelContext context();
-
-        int routeCount();
-
-        /** Returns a view of the routes that a send to the target calls, which follows their changes. */
-        Supplier<List<OutlineStep>> routesAt(Target target);
-
-        /** Returns what the search has found out about the present routes. */
-        Map<OutlineStep, Set<?>> answersOf(StepSearch search);
-    }
+    /**
+     * What all steps of one context share.
+     *
+     * @param routesAt gives a view of the routes that a send to the target calls, which follows their changes
+     * @param answers gives what a search has found out about the present routes
+     */
+    record Surroundings(
+            CamelContext context,
+            IntSupplier routeCount,
+            Function<Target, Supplier<List<OutlineStep>>> routesAt,
+            Function<StepSearch, Map<OutlineStep, Set<?>>> answers) {}
 
     public final ProcessorDefinition<?> definition;
 
@@ -88,7 +88,7 @@ public final class OutlineStep {
         this.children = children;
         this.surroundings = surroundings;
         this.branches = findBranches();
-        this.calls = targets.stream().map(surroundings::routesAt).toList();
+        this.calls = targets.stream().map(surroundings.routesAt).toList();
     }
 
     public CamelContext context() {
@@ -183,21 +183,15 @@ public final class OutlineStep {
 
     /** Returns the routes that this step calls. */
     List<OutlineStep> called() {
-        return switch (calls.size()) { // Every walk asks every step, so the usual cases copy nothing.
-            case 0 -> List.of();
-            case 1 -> calls.get(0).get();
-            default -> calls.stream().flatMap(call -> call.get().stream()).toList();
-        };
+        return calls.stream().flatMap(call -> call.get().stream()).toList();
     }
 
     /** Returns the routes that this step calls, and then the steps directly inside it. */
     List<OutlineStep> next() {
-        if (calls.isEmpty()) {
-            return children;
-        }
-        return children.isEmpty()
-                ? called()
-                : Stream.concat(called().stream(), children.stream()).toList();
+        List<OutlineStep> next = new ArrayList<>();
+        calls.forEach(call -> next.addAll(call.get()));
+        next.addAll(children);
+        return next;
     }
 
     /**

@@ -51,8 +51,9 @@ public record RouteOutline(Route route, OutlineStep root, boolean mayTakeLeases)
     public Predicate<OutlineStep> reachesLease() {
         Supplier<StepSearch> leased =
                 Suppliers.memorize(() -> StepSearch.beforeDeadLetters(new HashSet<>(underLease())::contains));
-        Map<OutlineStep, Set<?>> answers = new HashMap<>();
-        return step -> OWN_LEASES.findsFrom(step) || leased.get().findsFrom(step, answers);
+        Map<OutlineStep, Set<?>> answers = new HashMap<>(); // not the context's, because this search is no constant
+        return step -> OWN_LEASES.findsFrom(step)
+                || !leased.get().answerFor(step, answers).isEmpty();
     }
 
     private LeaseFlowAnalysis flow() {

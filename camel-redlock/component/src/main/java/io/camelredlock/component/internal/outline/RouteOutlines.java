@@ -39,6 +39,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
             "Route '{}' could not be read, so the start cannot check its locks, ticks and keys";
 
     private final CamelContext context;
+    private final OutlineStep.Surroundings surroundings;
     private final Map<RouteDefinition, KnownRoute> byDefinition = new ConcurrentHashMap<>();
     private final Map<Route, KnownRoute> byRoute = new ConcurrentHashMap<>();
     private final Map<String, Set<KnownRoute>> byAddress = new ConcurrentHashMap<>();
@@ -53,6 +54,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
 
     private RouteOutlines(CamelContext context) {
         this.context = context;
+        this.surroundings = new OutlineStep.Surroundings(context, byDefinition::size, this::routesAt, this::answersOf);
     }
 
     /** Call this before you add a listener that asks for outlines, because Camel calls the listeners in their order. */
@@ -127,13 +129,13 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                         .allMatch(search -> search.shareOf(draft).equals(search.shareOf(route)));
     }
 
-    /** Forgets the answers about a route that has been replaced or removed. */
-    private void retire(@Nullable OutlineStep route, boolean concernsCallers) {
-        if (concernsCallers) {
-            forgetAnswers();
-        } else if (route != null) {
-            route.nested().forEach(step -> answers.values().forEach(known -> known.remove(step)));
-        }
+    private Map<OutlineStep, Set<?>> answersOf(StepSearch search) {
+        return answers.computeIfAbsent(search, first -> new ConcurrentHashMap<>());
+    }
+
+    private Supplier<List<OutlineStep>> routesAt(OutlineStep.Target target) {
+        String fixed = StepUris.isKamelet(target) ? null : StepUris.addressOf(context, target);
+        return () -> rootsAt(fixed == null ? StepUris.addressOf(context, target) : fixed);
     }
 
     private List<OutlineStep> rootsAt(String address) {
@@ -193,38 +195,11 @@ public final class RouteOutlines extends LifecycleStrategySupport {
         removed.forEach(route -> Optional.ofNullable(byRoute.get(route)).ifPresent(KnownRoute::forget));
     }
 
-    private final class AllRoutes implements OutlineStep.Surroundings {
-
-        @Override
-        public CamelContext context() {
-            return context;
-        }
-
-        @Override
-        public int routeCount() {
-            return byDefinition.size();
-        }
-
-        @Override
-        public Supplier<List<OutlineStep>> routesAt(OutlineStep.Target target) {
-            if (StepUris.isKamelet(target)) {
-                return () -> rootsAt(StepUris.addressOf(context, target));
-            }
-            String address = StepUris.addressOf(context, target);
-            return address.isEmpty() ? List::of : () -> rootsAt(address);
-        }
-
-        @Override
-        public Map<OutlineStep, Set<?>> answersOf(StepSearch search) {
-            return answers.computeIfAbsent(search, first -> new ConcurrentHashMap<>());
-        }
-    }
-
     /** One route, from its definition to its removal. */
     private final class KnownRoute {
 
         private final RouteDefinition definition;
-        private final RouteReader reader = new RouteReader(new AllRoutes());
+        private final RouteReader reader = new RouteReader(surroundings);
         private volatile @Nullable Route route;
         private volatile @Nullable OutlineStep root;
         private volatile String address = "";
@@ -263,7 +238,9 @@ public final class RouteOutlines extends LifecycleStrategySupport {
                     LOG.warn(UNREADABLE, definition.getId(), unreadable);
                 }
             }
-            retire(draft, concernsCallers);
+            if (concernsCallers) {
+                forgetAnswers();
+            }
             isComplete = hasSteps;
         }
 
@@ -284,9 +261,10 @@ public final class RouteOutlines extends LifecycleStrategySupport {
             byDefinition.remove(definition);
             Optional.ofNullable(route).ifPresent(byRoute::remove);
             Optional.ofNullable(route).ifPresent(links::remove);
-            boolean concernsCallers = !address.isEmpty();
             moveTo("");
-            retire(root, concernsCallers);
+            if (root != null) {
+                forgetAnswers();
+            }
         }
     }
 }

@@ -38,17 +38,12 @@ public record StepSearch(Predicate<OutlineStep> accepted, Function<OutlineStep, 
     }
 
     public boolean findsFrom(OutlineStep first) {
-        return findsFrom(first, first.surroundings.answersOf(this));
-    }
-
-    /** The same for a search that is no constant, and whose caller therefore keeps the answers. */
-    boolean findsFrom(OutlineStep first, Map<OutlineStep, Set<?>> answers) {
-        return !answerFor(first, answers).isEmpty();
+        return !answerFor(first, first.surroundings.answers().apply(this)).isEmpty();
     }
 
     /** Returns the first step with each label among those that count, in the order of their text. */
     public List<OutlineStep> firstOfEach(OutlineStep first, Predicate<OutlineStep> counts) {
-        Map<OutlineStep, Set<?>> answers = first.surroundings.answersOf(this);
+        Map<OutlineStep, Set<?>> answers = first.surroundings.answers().apply(this);
         Set<Object> seen = new HashSet<>();
         List<OutlineStep> found = new ArrayList<>();
         first.reach(step -> {
@@ -73,7 +68,7 @@ public record StepSearch(Predicate<OutlineStep> accepted, Function<OutlineStep, 
     }
 
     /** Passes the labels backwards, because in a circle no step can wait for the answers of those after it. */
-    private Set<?> answerFor(OutlineStep first, Map<OutlineStep, Set<?>> answers) {
+    Set<?> answerFor(OutlineStep first, Map<OutlineStep, Set<?>> answers) {
         Set<?> known = answers.get(first);
         if (known != null) {
             return known;
@@ -81,14 +76,16 @@ public record StepSearch(Predicate<OutlineStep> accepted, Function<OutlineStep, 
         Map<OutlineStep, Set<Object>> found = new HashMap<>();
         Map<OutlineStep, List<OutlineStep>> earlier = new HashMap<>();
         Deque<Map.Entry<OutlineStep, Collection<?>>> news = new ArrayDeque<>();
-        first.reach(step -> {
-                    Set<?> answer = accepted.test(step) ? answers.get(step) : Set.of();
-                    news.add(Map.entry(step, answer == null ? labels.apply(step) : answer));
-                    return answer == null;
-                })
-                .forEach(step -> step.next()
-                        .forEach(next -> earlier.computeIfAbsent(next, none -> new ArrayList<>(1))
-                                .add(step)));
+        List<OutlineStep> unanswered = first.reach(step -> {
+            Set<?> answer = accepted.test(step) ? answers.get(step) : Set.of();
+            news.add(Map.entry(step, answer == null ? labels.apply(step) : answer));
+            return answer == null;
+        });
+        for (OutlineStep step : unanswered) {
+            for (OutlineStep next : step.next()) {
+                earlier.computeIfAbsent(next, none -> new ArrayList<>(1)).add(step);
+            }
+        }
         for (var next = news.poll(); next != null; next = news.poll()) {
             Collection<?> more = next.getValue();
             if (found.computeIfAbsent(next.getKey(), none -> new HashSet<>()).addAll(more)) {
