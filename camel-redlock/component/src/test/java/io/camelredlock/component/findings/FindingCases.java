@@ -90,7 +90,7 @@ public final class FindingCases {
             s3-keeps-objects-in-progress | *aws2-s3:cases?amazonS3Client=#s3&[>inProgressRepository=#inProgress]
             service-bus-dead-letter | *azure-servicebus:a?connectionString=RAW({{bus}})[&enableDeadLettering=true>] | Remove enableDeadLettering
             early-acknowledgement | *azure-servicebus:a?connectionString=RAW({{bus}})&serviceBusReceiveMode=[RECEIVE_AND_DELETE>PEEK_LOCK]
-            pulsar-non-persistent | *pulsar:[non-persistent>persistent]://a/b/c | Use a persistent topic
+            pulsar-non-persistent | *pulsar:[non-persistent>persistent]://a/b/c?serviceUrl=pulsar://{{server}} | Use a persistent topic
             """;
 
     private static final Pattern CHANGE = Pattern.compile("\\[(.*)>(.*)]");

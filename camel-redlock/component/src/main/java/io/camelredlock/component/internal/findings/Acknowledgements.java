@@ -45,11 +45,19 @@ final class Acknowledgements {
     /** Returns what the application has acknowledged for the route, and for its template if it is a partition. */
     Set<FindingId> of(String routeId) {
         Set<FindingId> ids = EnumSet.noneOf(FindingId.class);
-        // Camel would take what follows a colon for the default value.
-        Stream.concat(Stream.of(routeId), Stream.ofNullable(templates.get(routeId)))
-                .flatMap(name -> keysOf(name.replace(':', '-')))
-                .forEach(key -> read(key, ids));
+        namesOf(routeId).flatMap(Acknowledgements::keysOf).forEach(key -> read(key, ids));
         return ids;
+    }
+
+    /** Every route pays for this, also one without a finding, so it asks only for the usual spelling of the key. */
+    void warnOfUnknownIds(String routeId) {
+        namesOf(routeId).forEach(name -> read(PREFIX + name, EnumSet.noneOf(FindingId.class)));
+    }
+
+    /** Camel would take what follows a colon for the default value. */
+    private Stream<String> namesOf(String routeId) {
+        return Stream.concat(Stream.of(routeId), Stream.ofNullable(templates.get(routeId)))
+                .map(name -> name.replace(':', '-'));
     }
 
     /** Spring's users put the key of a map in brackets, with or without a dot before them. */
@@ -64,7 +72,9 @@ final class Acknowledgements {
                     .filter(word -> !word.isEmpty())
                     .forEach(word -> idOf(key, word).ifPresent(ids::add));
         } catch (RuntimeException | LinkageError unreadable) {
-            LOG.warn("The property {} could not be read, so it acknowledges no finding", key, unreadable);
+            if (warned.add(key)) {
+                LOG.warn("The property {} could not be read, so it acknowledges no finding", key, unreadable);
+            }
         }
     }
 
