@@ -37,7 +37,7 @@ record Application(Row row, Map<String, String> placeholders, IntConsumer begun,
     private static final Duration CHECK = Duration.ofMillis(150);
 
     /** A real target answers some time after it has the item. A fault in that time is what repeats an item. */
-    private static final Duration ANSWER = Duration.ofMillis(50);
+    private static final Duration ANSWER = Duration.ofMillis(100);
 
     private static final String STORED = "stored ";
 

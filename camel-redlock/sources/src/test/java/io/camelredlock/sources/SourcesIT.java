@@ -82,7 +82,7 @@ final class SourcesIT {
 
     @ParameterizedTest
     @MethodSource("rows")
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void theRouteDoesWhatItsRowSays(Row row, @TempDir Path folder) throws Exception {
         Thread.currentThread().setName(row.source()); // tells the drills apart in the log
         try (Source source = SERVERS.get(row.source()).start(folder)) {
