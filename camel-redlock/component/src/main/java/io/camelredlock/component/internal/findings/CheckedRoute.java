@@ -21,6 +21,7 @@ final class CheckedRoute {
     private final Acknowledgements acknowledgements;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isAdded = new AtomicBoolean();
+    private final AtomicBoolean hasReadProperty = new AtomicBoolean();
     private volatile @Nullable Set<FindingId> acknowledged;
 
     /** Replaced as a whole, so that a check which began before a change cannot store its outdated result. */
@@ -36,7 +37,9 @@ final class CheckedRoute {
         AtomicReference<@Nullable List<Risk>> present = risks;
         List<Risk> found = present.get();
         if (found == null) {
-            acknowledged(); // warns of an unknown id, also if the route has no finding
+            if (!hasReadProperty.getAndSet(true)) {
+                acknowledgements.warnOfUnknownIds(route.getRouteId());
+            }
             found = checks.apply(this);
             present.set(found);
         }
