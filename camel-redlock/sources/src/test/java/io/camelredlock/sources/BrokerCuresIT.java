@@ -11,8 +11,10 @@ import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.camel.builder.LambdaRouteBuilder;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,13 @@ final class BrokerCuresIT {
     @TempDir
     Path server;
 
+    private final List<CachingConnectionFactory> factories = new ArrayList<>();
+
+    @AfterEach
+    void closeConnections() {
+        factories.forEach(CachingConnectionFactory::destroy);
+    }
+
     @Test
     void kafkaGoesOnAfterABadRecordAndLosesNoGoodOne() throws Exception {
         try (KafkaBroker kafka = KafkaBroker.withDefaults(server);
@@ -55,10 +64,10 @@ final class BrokerCuresIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void rabbitMqLosesNothingAndOverlapsOnlyWithAPrefetch(boolean prefetches) throws Exception {
-        try (RabbitBroker rabbit = new RabbitBroker(server)) {
+        try (RabbitBroker rabbit = new RabbitBroker(server); CureRun run = new CureRun(folder)) {
             rabbit.create("orders");
             CachingConnectionFactory connections = rabbit.newConnections();
-            try (CureRun run = new CureRun(folder)) {
+            factories.add(connections);
                 LambdaRouteBuilder routes = r -> {
                     r.bindToRegistry("rabbit", connections);
                     r.bindToRegistry("requeue", requeue());
@@ -72,9 +81,6 @@ final class BrokerCuresIT {
 
                 assertThat(run.begunBesideSuccessor.stream().anyMatch(item -> item > CureRun.CUT))
                         .isEqualTo(prefetches);
-            } finally {
-                connections.destroy();
-            }
         }
     }
 

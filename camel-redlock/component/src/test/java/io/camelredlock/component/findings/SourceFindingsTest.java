@@ -253,7 +253,10 @@ final class SourceFindingsTest extends RoutesAtRest {
     @Test
     void aCureAdvisesTheHandlerThatThePagePrints(@TempDir Path folder) throws Exception {
         String page = Files.readString(Path.of("../..", "src-docs/reference/findings.md"));
-        String lastStep = page.lines().filter(line -> line.contains("file:{{rejected}}")).findFirst().orElseThrow();
+        String lastStep = page.lines()
+                .filter(line -> line.contains("file:{{rejected}}"))
+                .findFirst()
+                .orElseThrow();
 
         findingsOf(r -> {
             led(r, "folder", "file:" + folder + "?moveFailed=bad&delete=true");
@@ -261,7 +264,9 @@ final class SourceFindingsTest extends RoutesAtRest {
         });
 
         assertThat(List.of(cureOf("folder"), cureOf("kafka")))
-                .allSatisfy(cure -> assertThat(cure).contains(".handled(true).useOriginalMessage()" + lastStep.strip().replace(";", "")));
+                .allSatisfy(cure -> assertThat(cure)
+                        .contains(".handled(true).useOriginalMessage()"
+                                + lastStep.strip().replace(";", "")));
     }
 
     @Test

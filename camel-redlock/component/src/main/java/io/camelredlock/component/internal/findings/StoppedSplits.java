@@ -27,7 +27,8 @@ final class StoppedSplits {
 
     private static final StepSearch DROPS_OF_OWN_UNIT = routesThat(route -> drops(route, false));
     private static final StepSearch DROPS_OF_SHARED_UNIT = routesThat(route -> drops(route, true));
-    private static final StepSearch LOSING_ROUTES = routesThat(route -> splitsIn(route).anyMatch(split -> losesRest(split, route)));
+    private static final StepSearch LOSING_ROUTES =
+            routesThat(route -> splitsIn(route).anyMatch(split -> losesRest(split, route)));
 
     private StoppedSplits() {}
 
@@ -37,7 +38,9 @@ final class StoppedSplits {
                 || !ConsumerTable.profileOf(source).has(Trait.CAN_WAIT)) {
             return List.of();
         }
-        return LOSING_ROUTES.firstOfEach(outline.root(), any -> true).stream().map(StoppedSplits::riskOf).toList();
+        return LOSING_ROUTES.firstOfEach(outline.root(), any -> true).stream()
+                .map(StoppedSplits::riskOf)
+                .toList();
     }
 
     private static Risk riskOf(OutlineStep route) {

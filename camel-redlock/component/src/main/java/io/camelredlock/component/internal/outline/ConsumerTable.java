@@ -446,8 +446,8 @@ public final class ConsumerTable {
                 FindingId.MQTT_NO_REDELIVERY,
                 "does not get the message again",
                 "Forward it to a queue, and do the work there. A lost lease then still loses what a leader has received but not"
- + " forwarded, so a clustered route keeps this finding: acknowledge it. To lose nothing, use paho-mqtt5: with"
- + " manualAcksEnabled=true and a durable session instead, as the manual's guide for subscribers does");
+                        + " forwarded, so a clustered route keeps this finding: acknowledge it. To lose nothing, use paho-mqtt5: with"
+                        + " manualAcksEnabled=true and a durable session instead, as the manual's guide for subscribers does");
         row.harmsClusterIf(
                 row.is(clean, false) && row.is("qos", 2),
                 FindingId.MQTT_QOS_2,

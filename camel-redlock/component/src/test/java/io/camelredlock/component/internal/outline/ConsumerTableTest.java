@@ -162,7 +162,7 @@ class ConsumerTableTest {
         }
         if ((uri.startsWith("jms:") && name.equals("acknowledgementMode")) || name.equals("disconnect")) {
             return null; // The first is no option of a URI, and only remote folders have the second. SourceFindingsTest
-                         // pins both.
+            // pins both.
         }
         return componentOf(uri).getEndpointOptions().stream()
                 .filter(option -> option.getName().equals(name))
