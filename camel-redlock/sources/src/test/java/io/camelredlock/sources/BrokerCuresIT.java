@@ -64,23 +64,24 @@ final class BrokerCuresIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void rabbitMqLosesNothingAndOverlapsOnlyWithAPrefetch(boolean prefetches) throws Exception {
-        try (RabbitBroker rabbit = new RabbitBroker(server); CureRun run = new CureRun(folder)) {
+        try (RabbitBroker rabbit = new RabbitBroker(server);
+                CureRun run = new CureRun(folder)) {
             rabbit.create("orders");
             CachingConnectionFactory connections = rabbit.newConnections();
             factories.add(connections);
-                LambdaRouteBuilder routes = r -> {
-                    r.bindToRegistry("rabbit", connections);
-                    r.bindToRegistry("requeue", requeue());
-                    run.addWork(r.from(
-                            "master:orders:spring-rabbitmq:default?queues=orders&autoDeclare=false&retry=#requeue"
-                                    + (prefetches ? "" : "&prefetchCount=1")));
-                };
-                run.sendingWith(item -> rabbit.send("orders", item));
+            LambdaRouteBuilder routes = r -> {
+                r.bindToRegistry("rabbit", connections);
+                r.bindToRegistry("requeue", requeue());
+                run.addWork(
+                        r.from("master:orders:spring-rabbitmq:default?queues=orders&autoDeclare=false&retry=#requeue"
+                                + (prefetches ? "" : "&prefetchCount=1")));
+            };
+            run.sendingWith(item -> rabbit.send("orders", item));
 
-                (prefetches ? run.start(routes, "rabbitmq-prefetches") : run.start(routes)).assertThatNothingIsLost();
+            (prefetches ? run.start(routes, "rabbitmq-prefetches") : run.start(routes)).assertThatNothingIsLost();
 
-                assertThat(run.begunBesideSuccessor.stream().anyMatch(item -> item > CureRun.CUT))
-                        .isEqualTo(prefetches);
+            assertThat(run.begunBesideSuccessor.stream().anyMatch(item -> item > CureRun.CUT))
+                    .isEqualTo(prefetches);
         }
     }
 
