@@ -101,7 +101,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
                 SourceRoute examined = new SourceRoute(
                         route,
                         RouteOutageRisks.of(outline, source, RouteLeadership.governs(route)),
-                        !outline.underLease().isEmpty());
+                        outline.takesLeases());
                 byId.put(route.getRouteId(), examined);
                 enginesHolding(route, examined.outlook).forEach(engine -> examined.origins.use(engine.ticker()));
                 guardItems(examined);
