@@ -17,7 +17,7 @@ import java.util.List;
 final class StepCost {
 
     private static final int STEPS = 11;
-    private static final List<String> ROUTES = List.of("timer:lines", "master:lines:timer:lines");
+    private static final List<String> ROUTES = List.of("timer:lines", "master:lines:timer:lines", "master:lines:file:");
 
     private final ClientProcess jvm;
     private final String route;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks.routes;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +20,7 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.model.SplitDefinition;
 
 /**
- * A JVM whose timer routes split a list, and set a header for each line, once or several times. It reads one order a line, and answers
+ * A JVM whose timer and folder routes split a list, and set a header for each line, once or several times. It reads one order a line, and answers
  * each with a number.
  */
 public final class StepRoutes {
@@ -67,10 +70,20 @@ public final class StepRoutes {
         return cpuNanos;
     }
 
+    /** Completes the URI so that its consumer always has a next exchange. */
+    private String consumerOf(String uri) throws IOException {
+        if (!uri.endsWith("file:")) {
+            return uri + turns.size() + "?delay=0&period=1&fixedRate=false";
+        }
+        Path inbox = Files.createTempDirectory(Path.of("target", "step-cost"), "inbox");
+        Files.writeString(inbox.resolve("lines"), "line");
+        return uri + inbox + "?noop=true&idempotent=false&initialDelay=0&delay=1";
+    }
+
     private Semaphore add(String uri, int steps) throws Exception {
         Semaphore turn = new Semaphore(0);
         RouteBuilder.addRoutes(context, builder -> {
-            SplitDefinition split = builder.from(uri + turns.size() + "?delay=0&period=1&fixedRate=false")
+            SplitDefinition split = builder.from(consumerOf(uri))
                     .process(exchange -> {
                         turn.acquire();
                         exchange.getMessage().setBody(BODY);
