@@ -90,8 +90,9 @@ final class Acknowledgements {
         return values;
     }
 
+    /** The question mark makes the key optional, which spares Camel an exception for each one that is missing. */
     private Optional<String> valueOf(String key) {
-        return ContextProperties.find(context, key);
+        return ContextProperties.find(context, "?" + key);
     }
 
     private Optional<FindingId> idOf(String key, String word) {

@@ -119,7 +119,7 @@ public final class ConsumerTable {
 
     /** Camel generates no getters for a subclass of JmsComponent, and none for the mode that its factory methods set. */
     private static Function<String, @Nullable Object> optionsOf(Endpoint source) {
-        boolean isJms = EndpointInspector.isOf(source, "jms");
+        boolean isJms = EndpointInspector.kindsOf(source).contains("jms");
         return name -> isJms && !EndpointInspector.hasOption(source, name)
                 ? PluginHelper.getBeanIntrospection(source.getCamelContext())
                         .getOrElseProperty(source, name, null, false)
