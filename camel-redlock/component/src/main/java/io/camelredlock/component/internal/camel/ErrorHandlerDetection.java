@@ -53,6 +53,13 @@ public final class ErrorHandlerDetection {
         }
     }
 
+    /** Call this before you fail an exchange after its step. With the mark of a handled part, Camel would end the new failure too. */
+    public static void forgetHandled(Exchange exchange) {
+        if (Boolean.TRUE.equals(exchange.getExchangeExtension().getErrorHandlerHandled())) {
+            exchange.getExchangeExtension().setErrorHandlerHandled(null);
+        }
+    }
+
     private static Optional<Object> caught(Exchange exchange) {
         return Optional.ofNullable(exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT));
     }

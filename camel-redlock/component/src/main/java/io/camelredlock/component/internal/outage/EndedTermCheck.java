@@ -13,8 +13,9 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
-import org.apache.camel.Route;
+import org.apache.camel.model.ProcessorDefinitionHelper;
 import org.apache.camel.model.RecipientListDefinition;
+import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
 import org.apache.camel.support.ExchangeHelper;
 import org.apache.camel.util.ObjectHelper;
@@ -43,6 +44,7 @@ public final class EndedTermCheck {
     private final boolean isOfHandler;
     private final boolean beginsHandler;
     private final boolean hasRecipients;
+    private final boolean hasDeadLetters;
     private final boolean hidesSends;
 
     /** {@code path} has the short names of the step and of those around it, from the inside out. */
@@ -59,7 +61,14 @@ public final class EndedTermCheck {
         isOfHandler = !Collections.disjoint(path, HANDLERS);
         beginsHandler = StepDefinitions.beginsHandler(step);
         hasRecipients = step instanceof RecipientListDefinition;
+        hasDeadLetters = hasRecipients && hasDeadLetters(context, ProcessorDefinitionHelper.getRoute(step));
         hidesSends = hidesSends(step);
+    }
+
+    private static boolean hasDeadLetters(CamelContext context, @Nullable RouteDefinition route) {
+        Object own = route == null ? null : StepDefinitions.errorHandler(context, route.getErrorHandlerFactory());
+        return (own != null ? own : context.getCamelContextExtension().getErrorHandlerFactory())
+                instanceof DeadLetterChannelDefinition;
     }
 
     /**
@@ -119,14 +128,10 @@ public final class EndedTermCheck {
      * Whether a handler without steps, such as a dead letter channel, may have taken the interrupted send to a recipient. The
      * result of a list shows only its first handled failure.
      */
-    private static boolean mayHaveHandledInterrupt(Exchange result) {
-        Route route = ExchangeHelper.getRoute(result);
-        if (route == null || !Boolean.TRUE.equals(result.getExchangeExtension().getErrorHandlerHandled())) {
-            return false;
-        }
-        return isInterrupt(result.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class))
-                || StepDefinitions.errorHandler(result.getContext(), route.getErrorHandlerFactory())
-                        instanceof DeadLetterChannelDefinition;
+    private boolean mayHaveHandledInterrupt(Exchange result) {
+        return Boolean.TRUE.equals(result.getExchangeExtension().getErrorHandlerHandled())
+                && (hasDeadLetters
+                        || isInterrupt(result.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class)));
     }
 
     /** Whether an error handler may have called this route, whose steps must then run even after the term. */
@@ -139,7 +144,9 @@ public final class EndedTermCheck {
     private static AsyncCallback watchInterrupt(
             Exchange exchange, ExchangeTerms.ExchangeTerm term, AsyncCallback callback) {
         return done -> {
-            if (exchange.isFailed() && isInterrupt(exchange.getException()) && term.refuses()) {
+            if (exchange.isFailed()
+                    && (Thread.currentThread().isInterrupted() || isInterrupt(exchange.getException()))
+                    && term.refuses()) {
                 term.fail(exchange);
             }
             callback.done(done);
@@ -147,8 +154,7 @@ public final class EndedTermCheck {
     }
 
     private static boolean isInterrupt(@Nullable Throwable failure) {
-        return Thread.currentThread().isInterrupted()
-                || ObjectHelper.getException(InterruptedException.class, failure) != null;
+        return ObjectHelper.getException(InterruptedException.class, failure) != null;
     }
 
     private ExchangeTerms.@Nullable ExchangeTerm termOf(Exchange exchange, SourceRoute source, boolean isOfConsumer) {

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import java.util.Map;
@@ -110,6 +111,7 @@ final class ExchangeTerms {
             lacksPart = !exchangeId.equals(exchange.getExchangeId());
             LeadershipLostException lost = new LeadershipLostException(leadership.namespace(), route.getRouteId());
             Optional.ofNullable(exchange.getException()).ifPresent(lost::addSuppressed);
+            ErrorHandlerDetection.forgetHandled(exchange);
             exchange.setException(lost);
             if (!exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, false, boolean.class)) {
                 exchange.setRollbackOnly(true);

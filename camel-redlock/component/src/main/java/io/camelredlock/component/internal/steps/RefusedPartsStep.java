@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
+import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import io.camelredlock.component.internal.outage.SourceRoutes;
@@ -99,9 +100,12 @@ final class RefusedPartsStep extends StepWrapper {
     }
 
     private boolean failsWith(@Nullable LeaseLostException lost, Exchange exchange) {
-        // The check also records the loss, so that it does not fail a doFinally too.
-        if (lost != null && exchange.getException(LeaseLostException.class) == null && !check.refuses(exchange)) {
-            LossCheck.fail(exchange, lost);
+        if (lost != null && exchange.getException(LeaseLostException.class) == null) {
+            ErrorHandlerDetection.forgetHandled(exchange);
+            // The check also records the loss, so that it does not fail a doFinally too.
+            if (!check.refuses(exchange)) {
+                LossCheck.fail(exchange, lost);
+            }
         }
         return lost != null;
     }
