@@ -8,9 +8,13 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.internal.findings.RouteFindings;
+import io.camelredlock.component.internal.outage.SourceRoutes;
+import io.camelredlock.component.internal.outline.RouteOutlines;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.builder.AggregationStrategies;
@@ -18,21 +22,25 @@ import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicyFactory;
+import org.apache.camel.model.ChoiceDefinition;
 import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.spi.LifecycleStrategy;
 import org.apache.camel.support.LifecycleStrategySupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Allocated bytes stand for the work of the checks, because load does not change them. */
 @Tag("slow")
-@Tag("lengthy")
 final class CostOfChecksTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     @ParameterizedTest
+    @Tag("lengthy")
     @ValueSource(booleans = {false, true})
     void aThousandRoutesCostAtMostFifteenTimesAHundred(boolean isRunning) throws Exception {
         allocated(20, isRunning); // loads the classes
@@ -45,6 +53,7 @@ final class CostOfChecksTest {
 
     /** Camel starts the routes of a running context one by one, and each of the called ones has every caller. */
     @Test
+    @Tag("lengthy")
     void aRunningContextChecksTheCallersOfAHubNoMoreOftenThanAStart() throws Exception {
         LambdaRouteBuilder hub = r -> {
             RouteDefinition calls = r.from("direct:hub");
@@ -61,6 +70,59 @@ final class CostOfChecksTest {
         assertThat(allocated(hub, 20, true)).isLessThan(3 * allocated(hub, 20, false));
     }
 
+    /** If each source or each state walked all that it reaches, the ratio would approach 64. */
+    @ParameterizedTest
+    @CsvSource({"log:done, false", "direct:dispatcher, false", "direct:dispatcher, true"})
+    void aDiamondOrACircleCostsInProportionToItsRoutes(String afterState, boolean isRunning) throws Exception {
+        assertThat(growth(15, 120, isRunning, size -> r -> addWorkflow(r, size, "master:n:", afterState)))
+                .isBetween(4.0, 10.0);
+    }
+
+    /** Each state has a finding that depends on its leases, so the checks must follow those around the circle. */
+    @Test
+    @Tag("lengthy")
+    void leasesThatPileUpCostAtMostTheSquareOfTheRoutes() throws Exception {
+        IntFunction<LambdaRouteBuilder> dropping = size -> r -> {
+            addWorkflow(r, size, "", "direct:drop");
+            r.from("direct:drop").to("seda:full?discardWhenFull=true").to("direct:dispatcher");
+        };
+
+        assertThat(growth(40, 80, false, dropping)).isLessThan(4.0);
+    }
+
+    /** To check every caller again for each added route would cost the cube. */
+    @Test
+    @Tag("lengthy")
+    void routesThatAreAddedUnderAPolicyCostAtMostTheirSquare() throws Exception {
+        IntFunction<LambdaRouteBuilder> clustered = size -> r -> {
+            r.getContext().addRoutePolicyFactory(ClusteredRoutePolicyFactory.forNamespace("n"));
+            addWorkflow(r, size, "", "direct:dispatcher");
+        };
+
+        assertThat(growth(40, 80, true, clustered)).isLessThan(4.0);
+    }
+
+    private static double growth(int few, int many, boolean isRunning, IntFunction<LambdaRouteBuilder> routes)
+            throws Exception {
+        allocated(routes.apply(2), 2, isRunning); // loads the classes
+        double ratio =
+                (double) allocated(routes.apply(many), many, isRunning) / allocated(routes.apply(few), few, isRunning);
+        System.out.println("A workflow of " + many + " allocates " + ratio + " times as much as one of " + few);
+        return ratio;
+    }
+
+    /** So many sources call a dispatcher, which calls as many locking states. */
+    private static void addWorkflow(RouteBuilder r, int size, String master, String afterState) {
+        r.errorHandler(r.deadLetterChannel("log:dead"));
+        ChoiceDefinition dispatcher = r.from("direct:dispatcher").choice();
+        for (int i = 0; i < size; i++) {
+            r.from(master + "file:target/inbox" + i + "?autoCreate=false&noop=true")
+                    .to("direct:dispatcher");
+            dispatcher.when(r.header("state").isEqualTo(i)).to("direct:state" + i);
+            r.from("direct:state" + i).to("redlock:order").log("works").to(afterState);
+        }
+    }
+
     private static long allocated(int routes, boolean isRunning) throws Exception {
         return allocated(r -> addRoutes(r, routes / 4), routes / 2, isRunning);
     }
@@ -74,9 +136,13 @@ final class CostOfChecksTest {
             service.setNodes(DeadNodes.dead(1));
             context.addService(service);
             AtomicLong bytes = new AtomicLong();
-            int place = context.getLifecycleStrategies().indexOf(RouteFindings.of(context));
-            context.getLifecycleStrategies().add(place + 1, new Meter(bytes, 1));
-            context.getLifecycleStrategies().add(place, new Meter(bytes, -1));
+            List<LifecycleStrategy> listeners = context.getLifecycleStrategies();
+            for (LifecycleStrategy ours :
+                    List.of(RouteOutlines.of(context), RouteFindings.of(context), SourceRoutes.of(context))) {
+                int place = listeners.indexOf(ours);
+                listeners.add(place + 1, new Meter(bytes, 1));
+                listeners.add(place, new Meter(bytes, -1));
+            }
             if (isRunning) {
                 context.start();
             }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
@@ -69,6 +70,8 @@ record RouteOutageRisks(
         boolean reachesConsumer = hasLocks
                 && OF_WAIT.stream().allMatch(kind -> kind.of(root, any -> true).isEmpty())
                 && !DETACHED_LOCKS.findsFrom(root);
+        Function<StepSearch, Stream<OutlineStep>> find =
+                search -> outline.mayTakeLeases() ? search.firstOfEach(root, any -> true).stream() : Stream.empty();
         return new RouteOutageRisks(
                 source,
                 isLed || outline.takesLeases() ? warnings(outline, source, isLed) : List.of(),
@@ -78,13 +81,13 @@ record RouteOutageRisks(
                 isLed && OF_TERM.of(root, any -> true).isEmpty() && source.has(Trait.REDELIVERS),
                 ofConsumer(route.getEndpoint()),
                 ofDelivery(source, hasLocks, reachesConsumer),
-                AROUND_LOCKS.firstOfEach(root, any -> true).stream()
+                find.apply(AROUND_LOCKS)
                         .map(step -> TransactionTimeouts.ofStep(step, route.getCamelContext()))
                         .reduce(HoldBackLimit.HOUR, HoldBackLimit::orShorter),
                 source.has(Trait.OPENS_DATABASE)
-                        || AROUND_WAITS.firstOfEach(root, any -> true).stream()
+                        || find.apply(AROUND_WAITS)
                                 .anyMatch(step -> !TransactionTimeouts.isOfBroker(step, route)),
-                HOLDERS.firstOfEach(root, any -> true).stream()
+                find.apply(HOLDERS)
                         .flatMap(step -> holdersOf(step).stream())
                         .distinct()
                         .toList());
