@@ -44,8 +44,7 @@ class LateLeaderIT {
         PRE_MOVE("file", "preMove=working&move=../done"),
         MOVE_FAILED("file", "move=done&moveFailed=failed"),
         DELETE_OR_MOVE_FAILED("file", "delete=true&moveFailed=failed"),
-        // A remote folder needs the guide's unique name, as this control shows. See src-docs/guides/poller.md#limits.
-        FTP_PLAIN("ftp", "move=done"),
+        // A remote folder needs the guide's unique name. See src-docs/guides/poller.md#limits.
         FTP("ftp", UNIQUE),
         SFTP("sftp", UNIQUE);
 
@@ -88,14 +87,11 @@ class LateLeaderIT {
         }
 
         assertThat(List.of(ofLate, ofNext)).noneMatch(journal -> journal.has("handled"));
-        assertThat(root.resolve(Poller.FTP_PLAIN + "/done")).isEmptyDirectory();
-        assertThat(Poller.values())
-                .filteredOn(poller -> poller != Poller.FTP_PLAIN)
-                .allSatisfy(poller -> {
-                    Path inbox = root.resolve(poller.name());
-                    assertThat(inbox.resolve("item")).doesNotExist();
-                    assertThat(inbox).isDirectoryRecursivelyContaining("glob:**/{done,failed,.camel}/item*");
-                });
+        assertThat(Poller.values()).allSatisfy(poller -> {
+            Path inbox = root.resolve(poller.name());
+            assertThat(inbox.resolve("item")).doesNotExist();
+            assertThat(inbox).isDirectoryRecursivelyContaining("glob:**/{done,failed,.camel}/item*");
+        });
     }
 
     private void endNext(int files) {

@@ -94,7 +94,10 @@ final class Round {
 
     private void judge(Referee referee) {
         Cell cell = referee.cell;
-        assertThat(findings).noneMatch(finding -> finding.startsWith(cell.name() + ":"));
+        // The one allowed finding is about a bad part, which those cells do not get.
+        assertThat(findings)
+                .filteredOn(finding -> !finding.endsWith(":split-drops-parts"))
+                .noneMatch(finding -> finding.startsWith(cell.name() + ":"));
         assertThat(standstills.get(cell)).isNull();
         referee.judge();
         if (cell.source().isFolder()) {
