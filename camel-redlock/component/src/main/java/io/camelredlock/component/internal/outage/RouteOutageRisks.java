@@ -85,8 +85,7 @@ record RouteOutageRisks(
                         .map(step -> TransactionTimeouts.ofStep(step, route.getCamelContext()))
                         .reduce(HoldBackLimit.HOUR, HoldBackLimit::orShorter),
                 source.has(Trait.OPENS_DATABASE)
-                        || find.apply(AROUND_WAITS)
-                                .anyMatch(step -> !TransactionTimeouts.isOfBroker(step, route)),
+                        || find.apply(AROUND_WAITS).anyMatch(step -> !TransactionTimeouts.isOfBroker(step, route)),
                 find.apply(HOLDERS)
                         .flatMap(step -> holdersOf(step).stream())
                         .distinct()
