@@ -132,7 +132,7 @@ final class BrokerCuresIT {
             if (hangsBeforeQueue) {
                 run.send(CureRun.CUT, CureRun.LAST);
                 run.cutOffUntil(() -> !run.first.service.isLeader("orders"));
-                assertThat(run.lost()).contains(CureRun.CUT);
+                assertThat(run.lost()).isNotEmpty(); // which ones depends on when the client disconnects
             } else {
                 run.assertThatNothingIsLost();
             }

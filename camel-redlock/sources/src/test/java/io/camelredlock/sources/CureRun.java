@@ -109,9 +109,7 @@ final class CureRun implements AutoCloseable {
                 : message.getBody(String.class);
         message.setBody("half converted");
         int item = Integer.parseInt(text);
-        if (exchange.getContext().equals(first.context)
-                && second.context.isStarted()
-                && second.service.isLeader("orders")) {
+        if (exchange.getContext().equals(first.context) && hasSuccessor()) {
             begunBesideSuccessor.add(item);
         }
         if (item == CUT && !hangs.getAndSet(true)) {
@@ -162,7 +160,11 @@ final class CureRun implements AutoCloseable {
 
     void loseLease() {
         send(CUT, LAST);
-        cutOffUntil(() -> second.service.isLeader("orders"));
+        cutOffUntil(this::hasSuccessor);
+    }
+
+    boolean hasSuccessor() {
+        return second.context.isStarted() && second.service.isLeader("orders");
     }
 
     /** Cuts the first leader off from Redis amid its item, whose step ends only with the condition. */

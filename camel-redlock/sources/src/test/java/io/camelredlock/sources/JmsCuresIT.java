@@ -186,7 +186,9 @@ final class JmsCuresIT {
                         .onLine(printed::add)
                         .start()) {
             sendingTo("jms:orders").send(CureRun.LAST, CureRun.LAST);
-            await().atMost(PATIENCE).until(() -> printed.contains(HangingLeader.HANGS));
+            await("the start of a JVM")
+                    .atMost(PATIENCE.multipliedBy(3))
+                    .until(() -> printed.contains(HangingLeader.HANGS));
             leader.kill();
         }
 

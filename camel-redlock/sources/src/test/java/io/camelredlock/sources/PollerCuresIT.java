@@ -77,7 +77,7 @@ final class PollerCuresIT {
         run.start(r -> run.addWork(r.from(LED_INBOX + option)), finding);
         run.send(CureRun.CUT, CureRun.CUT);
 
-        run.cutOffUntil(() -> !run.first.service.isLeader("orders"));
+        run.cutOffUntil(run::hasSuccessor);
 
         assertThat(run.lost()).contains(CureRun.CUT);
     }
