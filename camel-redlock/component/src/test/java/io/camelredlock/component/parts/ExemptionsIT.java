@@ -144,6 +144,41 @@ class ExemptionsIT {
                 .untilAsserted(() -> assertThat(journal.entries()).containsOnly("saved", "ended well"));
     }
 
+    @Test
+    void theLostLockOfAQueuedCopyLeavesTheItemDone() throws Exception {
+        member.route(TestRoutes.of(r -> r.from("seda:side")
+                .process(copy -> Referee.afterEnd(copy, () -> lost.complete(null)))
+                .to("redlock:side")
+                .process(this::loseLock)
+                .process(journal.step("stored"))));
+        start(
+                "file:" + inbox,
+                route -> route.to("redlock:a?onLost=ignore")
+                        .split(Builder.constant("1"))
+                        .wireTap("seda:side")
+                        .process(this::hold));
+
+        awaitEnd();
+
+        assertThat(journal.entries()).containsExactly("held", "ended well");
+    }
+
+    @Test
+    void aFallbackGetsTheWorkThatExceedsMaxHold() throws Exception {
+        start(
+                "file:" + inbox,
+                route -> route.circuitBreaker()
+                        .to("redlock:a?maxHold=10s")
+                        .process(ExemptionsIT::awaitLoss)
+                        .process(journal.step("stored"))
+                        .onFallback()
+                        .process(journal.step("saved")));
+
+        awaitEnd();
+
+        assertThat(journal.entries()).containsExactly("saved", "ended well");
+    }
+
     private void start(String uri, Consumer<RouteDefinition> steps) throws Exception {
         Files.createFile(inbox.resolve("item"));
         member.addService()
@@ -167,6 +202,10 @@ class ExemptionsIT {
 
     private void loseLock(Exchange part) {
         redis.get(0).flush();
+        awaitLoss(part);
+    }
+
+    private static void awaitLoss(Exchange part) {
         Lease lease = part.getProperty(RedlockConstants.LEASE, Lease.class);
         await().atMost(PATIENCE).until(() -> !lease.isValid());
     }

@@ -2,17 +2,19 @@
 package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
-import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.Loss;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Processor;
+import org.apache.camel.RollbackExchangeException;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +24,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefusedPartsStep extends StepWrapper {
 
-    /** The parts inherit this property from the exchange that waits for them. */
-    private static final ProtectedExchangeProperty<AtomicReference<@Nullable LeaseLostException>> LOSS =
-            new ProtectedExchangeProperty<>("CamelRedlockLossOfPart");
+    /** One pass of an exchange through the step, and the loss for which one of its parts has failed. */
+    private record Whole(String exchangeId, AtomicReference<@Nullable LeaseLostException> loss) {
+
+        /**
+         * False for the copies of a part, as in a queue or an aggregator. A part that has passed a breaker has its own id as the
+         * correlation id.
+         */
+        boolean waitsFor(Exchange copy) {
+            Object original = copy.getProperty(ExchangePropertyKey.CORRELATION_ID);
+            return !exchangeId.equals(copy.getExchangeId())
+                    && (exchangeId.equals(original) || copy.getExchangeId().equals(original));
+        }
+    }
+
+    private static final ProtectedExchangeProperty<Whole> WHOLE = new ProtectedExchangeProperty<>("CamelRedlockWhole");
 
     private final SourceRoutes routes;
     private final LossCheck check;
@@ -43,7 +57,7 @@ final class RefusedPartsStep extends StepWrapper {
                         .contains(path.get(0))
                 ? new RefusedPartsStep(step, SourceRoutes.of(context), check, false)
                 : step;
-        // Camel makes the breaker the parent of its fallback's steps. Its other steps end before a loss is reported.
+        // Camel makes the breaker the parent of its fallback's steps. Its other steps run on a copy.
         String parent = path.stream()
                 .skip(1)
                 .filter(name -> !name.equals("doTry"))
@@ -54,49 +68,63 @@ final class RefusedPartsStep extends StepWrapper {
                 : watched;
     }
 
-    /** Reports the loss to the exchange that waits for this part, unless a handler ends the failure first. */
+    /**
+     * Reports the loss to the exchange that waits for this part, unless a handler ends the failure first. It leaves out work that has
+     * exceeded maxHold, which would do so at each delivery.
+     */
     static void afterRefusal(Exchange part) {
-        AtomicReference<@Nullable LeaseLostException> loss = LOSS.get(part);
+        Whole whole = WHOLE.get(part);
         LeaseLostException lost = part.getException(LeaseLostException.class);
-        if (loss != null && lost != null && ExchangeCopyKinds.isAwaited(part)) {
-            part.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
-                @Override
-                public void onFailure(Exchange failed) {
-                    loss.set(lost);
-                }
-            });
+        if (whole == null
+                || lost == null
+                || !whole.waitsFor(part)
+                || lost.loss().reason() == Loss.Reason.HELD_TOO_LONG) {
+            return;
         }
+        part.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+            @Override
+            public void onFailure(Exchange failed) {
+                if (failed.getException(LeaseLostException.class) != null
+                        || failed.getException() instanceof RollbackExchangeException) { // as from the advised doCatch
+                    whole.loss().set(lost);
+                }
+            }
+
+            @Override
+            public boolean allowHandover() {
+                return false;
+            }
+        });
     }
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        AtomicReference<@Nullable LeaseLostException> outer = LOSS.get(exchange);
-        if (isFallback && outer != null && failsWith(outer.get(), exchange)) {
+        Whole outer = WHOLE.get(exchange);
+        if (isFallback
+                && outer != null
+                && outer.exchangeId().equals(exchange.getExchangeId())
+                && failsWith(outer.loss().get(), exchange)) {
             callback.done(true);
             return true;
         }
-        if (isFallback) {
+        if (isFallback || !comesAgain(exchange, outer)) {
             return super.process(exchange, callback);
         }
-        if (!isWatched(exchange, outer != null)) {
-            if (outer != null) {
-                LOSS.set(exchange, null); // Nobody waits for the parts of a wire tap's copy.
-            }
-            return super.process(exchange, callback);
-        }
-        AtomicReference<@Nullable LeaseLostException> loss = new AtomicReference<>();
-        LOSS.set(exchange, loss);
+        Whole whole = new Whole(exchange.getExchangeId(), new AtomicReference<>());
+        WHOLE.set(exchange, whole);
         return super.process(exchange, done -> {
-            LOSS.set(exchange, outer);
-            if (failsWith(loss.get(), exchange) || exchange.isFailed()) {
+            WHOLE.set(exchange, outer);
+            if (failsWith(whole.loss().get(), exchange) || exchange.isFailed()) {
                 afterRefusal(exchange);
             }
             callback.done(done);
         });
     }
 
-    private boolean isWatched(Exchange exchange, boolean isInWatchedStep) {
-        return (isInWatchedStep && ExchangeCopyKinds.isAwaited(exchange)) || routes.redeliversAfterLostLock(exchange);
+    private boolean comesAgain(Exchange exchange, @Nullable Whole outer) {
+        return outer == null || outer.exchangeId().equals(exchange.getExchangeId())
+                ? routes.redeliversAfterLostLock(exchange)
+                : outer.waitsFor(exchange);
     }
 
     private boolean failsWith(@Nullable LeaseLostException lost, Exchange exchange) {
