@@ -8,6 +8,8 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.KafkaBroker;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
 import io.camelredlock.testkit.LeaderChangeDrill;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.Producer;
@@ -247,6 +250,45 @@ final class SourceFindingsTest extends RoutesAtRest {
                         "async:early-acknowledgement",
                         "overridden:early-acknowledgement",
                         "plain:early-acknowledgement");
+        assertThat(List.of("client", "subclass", "plain"))
+                .as("the traits, by which these routes run as in earlier releases")
+                .map(id -> ConsumerTable.profileOf(member.context.getRoute(id).getEndpoint())
+                        .traits())
+                .containsOnly(Set.of(Trait.CAN_WAIT, Trait.ONE_MESSAGE_PER_TRANSACTION));
+    }
+
+    @Test
+    void aSplitDropsNothingIfNoHandlerGetsItsPart(@TempDir Path folder) throws Exception {
+        String file = "file:" + folder + "/";
+
+        assertThat(findingsOf(r -> {
+                    r.onException(NumberFormatException.class)
+                            .handled(true)
+                            .useOriginalMessage()
+                            .to("log:rejected");
+                    r.from("direct:bare").errorHandler(r.noErrorHandler()).to("log:part");
+                    led(r, "drops", file + "a")
+                            .split(r.body())
+                            .stopOnException()
+                            .to("direct:bare");
+
+                    r.from("direct:split")
+                            .errorHandler(r.noErrorHandler())
+                            .split(r.body())
+                            .stopOnException()
+                            .to("log:part");
+                    led(r, "whole", file + "b").to("direct:split");
+                    r.from("direct:try")
+                            .doTry()
+                            .to("log:part")
+                            .doCatch(NumberFormatException.class)
+                            .to("log:rejected");
+                    led(r, "catches", file + "c")
+                            .split(r.body())
+                            .stopOnException()
+                            .to("direct:try");
+                }))
+                .containsExactly("drops:split-drops-parts");
     }
 
     /** The module sources runs the sample of the page. */

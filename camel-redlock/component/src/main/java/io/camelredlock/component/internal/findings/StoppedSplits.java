@@ -15,7 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.model.OnExceptionDefinition;
+import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
+import org.apache.camel.model.errorhandler.NoErrorHandlerDefinition;
 import org.apache.camel.processor.Splitter;
 import org.apache.camel.support.ScheduledPollEndpoint;
 
@@ -25,6 +27,8 @@ import org.apache.camel.support.ScheduledPollEndpoint;
  */
 final class StoppedSplits {
 
+    private static final StepSearch UNGUARDED_WORK =
+            StepSearch.of(StoppedSplits::hasHandlersOfRoute, StoppedSplits::isWork);
     private static final StepSearch DROPS_OF_OWN_UNIT = routesThat(route -> drops(route, false));
     private static final StepSearch DROPS_OF_SHARED_UNIT = routesThat(route -> drops(route, true));
     private static final StepSearch LOSING_ROUTES =
@@ -66,7 +70,12 @@ final class StoppedSplits {
     private static Stream<OutlineStep> splitsIn(OutlineStep route) {
         return route.reach(step -> step.equals(route) || (!step.is("route") && hasHandlersOfRoute(step))).stream()
                 .filter(step -> step.processor instanceof Splitter split && split.isStopOnException())
-                .filter(split -> !split.children.stream().allMatch(step -> step.is("doTry", "log")));
+                .filter(UNGUARDED_WORK::findsFrom);
+    }
+
+    private static boolean isWork(OutlineStep step) {
+        return !step.is("route", "split", "log")
+                && step.targets.stream().noneMatch(target -> target.uri().startsWith("direct:"));
     }
 
     private static boolean losesRest(OutlineStep split, OutlineStep route) {
@@ -76,6 +85,11 @@ final class StoppedSplits {
 
     /** A clause for every exception leaves the dead letter channel nothing. The author of one for our exceptions knows what it gets. */
     private static boolean drops(OutlineStep route, boolean sharesUnit) {
+        if (route.definition instanceof RouteDefinition whole
+                && StepDefinitions.errorHandler(route.context(), whole.getErrorHandlerFactory())
+                        instanceof NoErrorHandlerDefinition) {
+            return false; // Camel ignores its clauses too
+        }
         boolean reachesChannel = true;
         for (OutlineStep step : route.children) {
             if (step.definition instanceof OnExceptionDefinition clause) {

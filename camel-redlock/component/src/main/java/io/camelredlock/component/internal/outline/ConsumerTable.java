@@ -20,8 +20,8 @@ import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
@@ -108,28 +108,41 @@ public final class ConsumerTable {
 
     private ConsumerTable() {}
 
+    /**
+     * Camel generates no getters for a subclass of JmsComponent, and none for the mode that its factory methods set. Reflection
+     * spares such a consumer wrong findings. It gives no traits, because those would change how released applications run.
+     */
     public static ConsumerProfile profileOf(Endpoint endpoint) {
+        ConsumerProfile plain = profileOf(endpoint, EndpointInspector::option);
+        if (plain.losses().isEmpty() || !EndpointInspector.isOf(endpoint, "jms")) {
+            return plain;
+        }
+        ConsumerProfile exact = profileOf(endpoint, ConsumerTable::optionOrProperty);
+        return new ConsumerProfile(
+                plain.traits(), exact.losses(), plain.lossWhilePaused(), plain.deadline(), exact.ifClustered());
+    }
+
+    private static ConsumerProfile profileOf(
+            Endpoint endpoint, BiFunction<Endpoint, String, @Nullable Object> options) {
         Endpoint source = EndpointInspector.sourceOf(endpoint);
         String camel = String.valueOf(endpoint.getCamelContext().getVersion());
-        ConsumerRow row = new ConsumerRow(source.getEndpointUri(), camel, optionsOf(source));
+        ConsumerRow row = new ConsumerRow(source.getEndpointUri(), camel, name -> options.apply(source, name));
         EndpointInspector.kindsOf(source)
                 .forEach(kind -> ROWS.getOrDefault(kind, unknown -> {}).accept(row));
         return row.addIf(source instanceof ScheduledPollEndpoint, PULLS_BACKLOG).profile();
     }
 
-    /** Camel generates no getters for a subclass of JmsComponent, and none for the mode that its factory methods set. */
-    private static Function<String, @Nullable Object> optionsOf(Endpoint source) {
-        boolean isJms = EndpointInspector.kindsOf(source).contains("jms");
-        return name -> isJms && !EndpointInspector.hasOption(source, name)
-                ? PluginHelper.getBeanIntrospection(source.getCamelContext())
-                        .getOrElseProperty(source, name, null, false)
-                : EndpointInspector.option(source, name);
+    private static @Nullable Object optionOrProperty(Endpoint source, String name) {
+        return EndpointInspector.hasOption(source, name)
+                ? EndpointInspector.option(source, name)
+                : PluginHelper.getBeanIntrospection(source.getCamelContext())
+                        .getOrElseProperty(source, name, null, false);
     }
 
     /** Asks about the consumer that created the exchange. */
     public static boolean has(Exchange exchange, Trait trait) {
         Endpoint from = exchange.getFromEndpoint();
-        return from != null && profileOf(from).has(trait);
+        return from != null && profileOf(from, EndpointInspector::option).has(trait);
     }
 
     /** Whether the endpoint is a queue that gives up a message which keeps failing. Kafka can repeat one without a limit. */
