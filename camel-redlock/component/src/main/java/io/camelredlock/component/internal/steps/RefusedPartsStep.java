@@ -122,7 +122,7 @@ final class RefusedPartsStep extends StepWrapper {
     }
 
     private boolean comesAgain(Exchange exchange, @Nullable Whole outer) {
-        return outer == null || outer.exchangeId().equals(exchange.getExchangeId())
+        return (outer == null || outer.exchangeId().equals(exchange.getExchangeId()))
                 ? routes.redeliversAfterLostLock(exchange)
                 : outer.waitsFor(exchange);
     }
