@@ -90,9 +90,12 @@ final class Acknowledgements {
         return values;
     }
 
-    /** The question mark makes the key optional, which spares Camel an exception for each one that is missing. */
+    /**
+     * The question mark makes the key optional, which spares Camel an exception for each one that is missing. But a brace can end
+     * the placeholder early, and the rest of an optional key would then pass for its value.
+     */
     private Optional<String> valueOf(String key) {
-        return ContextProperties.find(context, "?" + key);
+        return ContextProperties.find(context, key.contains("}") ? key : "?" + key);
     }
 
     private Optional<FindingId> idOf(String key, String word) {

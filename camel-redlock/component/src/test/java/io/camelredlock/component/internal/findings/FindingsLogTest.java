@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("reads the log")
 @Tag("camel-contract")
@@ -182,6 +183,16 @@ final class FindingsLogTest extends WithoutRedis {
 
         assertThat(Findings.of(context)).containsExactly("a:unchecked");
         assertThat(linesWith("[unchecked]")).singleElement().asString().contains("WARN", "Route 'a'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBraceInTheIdOfARouteNamesNoId(boolean ignoresMissing) throws Exception {
+        ((PropertiesComponent) context.getPropertiesComponent()).setIgnoreMissingProperty(ignoresMissing);
+
+        outlineOf(r -> r.from("direct:a").routeId("GET /orders/{id}").stop());
+
+        assertThat(linesWith("camel.redlock.acknowledged")).isEmpty();
     }
 
     /** Camel then answers every key with its placeholder. */
