@@ -133,8 +133,12 @@ public final class ItemFlow implements AutoCloseable {
         int end = Math.max(judged, flows ? arrived.length() : sent.get());
         if (flows) {
             pace.setCatchingUp(true);
-            awaitWhileItemsArrive(end, () -> arrived.nextClearBit(judged) >= end);
+            BooleanSupplier complete = () -> arrived.nextClearBit(judged) >= end;
+            awaitWhileItemsArrive(end, complete);
             pace.setCatchingUp(false);
+            if (pace.isSlow()) { // The rest may lie in a group that needs the items which the sender has withheld.
+                awaitWhileItemsArrive(end, complete);
+            }
         }
         BitSet missing = new BitSet();
         missing.set(judged, end);

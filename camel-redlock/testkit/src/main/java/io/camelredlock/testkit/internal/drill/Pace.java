@@ -95,12 +95,15 @@ final class Pace {
     /** Lets the sender pass with this item, or counts the time for which it is held back. */
     synchronized boolean tryPass(int item) {
         long now = clock.getAsLong();
-        boolean isSlow = recent.stream().filter(Arrival::heldSender).count() >= HOLDS_OF_A_SLOW_ROUTE;
-        boolean isAhead = (item > limit && (outage || !keepsUp)) || (catchingUp && isSlow);
+        boolean isAhead = (item > limit && (outage || !keepsUp)) || (catchingUp && isSlow());
         boolean holds = isAhead && (outage || now - silentSince < usualSilence().toNanos());
         held += holds ? now - askedAt : 0;
         askedAt = now;
         return !holds;
+    }
+
+    synchronized boolean isSlow() {
+        return recent.stream().filter(Arrival::heldSender).count() >= HOLDS_OF_A_SLOW_ROUTE;
     }
 
     /** For so long after an arrival, the route probably still works. */
