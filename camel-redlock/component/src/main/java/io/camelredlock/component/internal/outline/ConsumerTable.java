@@ -98,9 +98,12 @@ public final class ConsumerTable {
     /** Camel's own transaction manager would subscribe anew for each message, and so miss those of a topic. */
     private static final String TRANSACTED = "transacted=true&lazyCreateTransactionManager=false on the consumer";
 
-    /** With these options, Camel commits only the Kafka records that have succeeded. */
+    /** With these options, Camel up to 4.18.0 commits only the Kafka records that have succeeded. */
     private static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
             + "#class:org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommitFactory";
+
+    private static final String COMMIT_BLOCK = ". Camel 4.22 then commits nothing by itself, so there also add"
+            + " onCompletion().onCompleteOnly().script(simple(\"${header.CamelKafkaManualCommit.commit()}\")).end() to the route";
 
     /** The advice to commit in the route's last step. Camel commits no Kafka batch by itself once auto-commit is off. */
     private static final String LAST_STEP =
@@ -240,7 +243,7 @@ public final class ConsumerTable {
                 row.is("autoCommitEnable", true) && !row.is("batching", true) && !row.is("allowManualCommit", true),
                 FindingId.KAFKA_REPEATS_POLL,
                 "commits only whole polls of Kafka, so the next leader repeats the records of a poll that a change of leader has cut",
-                "Set breakOnFirstError=true&" + OWN_COMMITS + " on the consumer" + BAD_RECORD);
+                "Set breakOnFirstError=true&" + OWN_COMMITS + " on the consumer" + COMMIT_BLOCK + BAD_RECORD);
     }
 
     /**
@@ -253,12 +256,13 @@ public final class ConsumerTable {
                 !row.is("breakOnFirstError", true),
                 FindingId.KAFKA_SKIPS_RECORD,
                 "skips the record",
-                "Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : "") + " on the consumer" + BAD_RECORD);
+                "Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : "") + " on the consumer"
+                        + (commits ? COMMIT_BLOCK : "") + BAD_RECORD);
         if (commits) {
             row.lossWhilePaused = new Risk(
                     FindingId.KAFKA_COMMITS_AT_STOP,
                     "its consumer commits past the record while Camel stops the route",
-                    "Set " + OWN_COMMITS + " on the consumer");
+                    "Set " + OWN_COMMITS + " on the consumer" + COMMIT_BLOCK);
         }
     }
 
