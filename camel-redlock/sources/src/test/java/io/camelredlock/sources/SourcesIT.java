@@ -38,7 +38,7 @@ final class SourcesIT {
             server("FTP", folder -> new FtpSource(folder, "ftp")),
             server("SFTP", folder -> new FtpSource(folder, "sftp")),
             server("S3", BucketSource::new),
-            server("IMAP", folder -> new MailSource()),
+            server("IMAP", MailSource::new),
             server("SQL", TableSource::new),
             server("JPA", TableSource::new),
             server("JMS queue", folder -> new JmsSource(folder, jms -> jms.createQueue("orders"))),
