@@ -198,6 +198,22 @@ final class BatchesIT {
         assertThat(rejected()).containsExactly(lines.subList(100, 200));
     }
 
+    @Test
+    @Tag("slow")
+    @Tag("lengthy")
+    void aCorrectedBatchIsImportedFromTheInbox() throws Exception {
+        member.route(new BatchesRoute()).start();
+        awaitDone(deliver(LINES));
+
+        try (Stream<Path> files = Files.list(inbox.resolve("rejected"))) {
+            Path batch = files.findAny().orElseThrow();
+            Files.writeString(batch, Files.readString(batch).replace("bad", "150"));
+            awaitDone(Files.move(batch, inbox.resolve(batch.getFileName())));
+        }
+
+        assertThat(stored).hasSameSizeAs(LINES).doesNotHaveDuplicates();
+    }
+
     /** This is why the guide warns of both. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -11,9 +11,12 @@ import io.camelredlock.testkit.LeaderChangeDrill;
 import io.camelredlock.testkit.LeaderChangeDrill.Report;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Processor;
 import org.apache.camel.cluster.CamelClusterService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,30 @@ final class DrillPaceIT {
                 .run();
 
         assertThat(bench.target).hasSizeGreaterThanOrEqualTo(600);
+    }
+
+    /** The arrivals of the common group must not keep the sender from filling the rare one. */
+    @Test
+    void aRareGroupFillsBehindASlowPoll() throws Exception {
+        List<List<Integer>> groups = List.of(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
+        Processor collect = exchange -> {
+            for (Integer item = bench.source.poll(); item != null; item = bench.source.poll()) {
+                List<Integer> group = groups.get(item % 10 == 0 ? 0 : 1);
+                group.add(item);
+                if (group.size() == 10) {
+                    bench.target.addAll(group);
+                    group.clear();
+                }
+            }
+        };
+
+        Report report = bench.drill(nodes -> bench.member(
+                        nodes,
+                        routes -> routes.from("master:items:timer:poll?period=2000")
+                                .process(collect)))
+                .run();
+
+        assertThat(report.toString()).contains("0 never arrived");
     }
 
     @Test
