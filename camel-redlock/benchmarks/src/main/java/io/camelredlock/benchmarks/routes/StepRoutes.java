@@ -61,7 +61,10 @@ public final class StepRoutes {
     private long lap(String route) throws Exception {
         if (!turns.containsKey(route)) {
             String[] words = route.split(" ", 2);
-            turns.put(route, add(words[0], Integer.parseInt(words[1])));
+            // A baseline shares the Redis, and must lead too.
+            String uri = words[0].replace(
+                    "master:", "master:" + ProcessHandle.current().pid());
+            turns.put(route, add(uri, Integer.parseInt(words[1])));
         }
         turns.get(route).release();
         if (!ended.tryAcquire(1, TimeUnit.MINUTES)) {
