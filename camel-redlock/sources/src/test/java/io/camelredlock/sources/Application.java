@@ -27,7 +27,7 @@ import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 
 /**
- * What a user builds from a row: members with default options, whose route checks each item and then stores it.
+ * The application that a user builds from a row: members with default options, whose route checks each item and then stores it.
  *
  * @param begun hears of each item whose check begins in this JVM
  * @param stored hears of each item that any member stores

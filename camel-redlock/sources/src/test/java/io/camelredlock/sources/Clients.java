@@ -19,7 +19,10 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
-/** What an application brings to read a source, such as a data source. They need only the server's port, so any JVM can make them. */
+/**
+ * The beans with which an application reads a source, such as a data source.
+ * They need only the server's port, so any JVM can make them.
+ */
 final class Clients {
 
     private Clients() {}

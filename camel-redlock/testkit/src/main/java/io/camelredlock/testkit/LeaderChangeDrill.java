@@ -211,7 +211,10 @@ public final class LeaderChangeDrill {
         }
     }
 
-    /** What the drill plays, in this order. Those after {@link #DEPLOYMENT} are played only on request. Later releases may add events. */
+    /**
+     * The events that the drill plays, in this order.
+     * Those after {@link #DEPLOYMENT} are played only on request. Later releases may add events.
+     */
     public enum Event {
         /** The first member leads, and nothing changes. A fault here has nothing to do with a change of leader. */
         NO_CHANGE,

@@ -33,7 +33,7 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
         }
     }
 
-    /** What the route does with bad input. The last three take every failure, and follow the advice of their findings. */
+    /** The route's handler for bad input. The last three take every failure, and follow the advice of their findings. */
     enum Handler {
         NONE,
         OF_GUIDE,

@@ -15,7 +15,6 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.NamedNode;
 import org.apache.camel.model.ProcessorDefinitionHelper;
 import org.apache.camel.model.RecipientListDefinition;
-import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.errorhandler.DeadLetterChannelDefinition;
 import org.apache.camel.support.ExchangeHelper;
 import org.apache.camel.util.ObjectHelper;
@@ -49,26 +48,17 @@ public final class EndedTermCheck {
 
     /** {@code path} has the short names of the step and of those around it, from the inside out. */
     public EndedTermCheck(CamelContext context, NamedNode step, List<String> path) {
-        // Camel lets nobody wrap a doTry.
-        String parent = path.stream()
-                .skip(1)
-                .filter(name -> !name.equals("doTry"))
-                .findFirst()
-                .orElse("route");
+        String parent = StepDefinitions.parentIn(path);
         routes = SourceRoutes.of(context);
         isOutermost = parent.equals("route");
         isCollected = COLLECTING.contains(parent);
         isOfHandler = !Collections.disjoint(path, HANDLERS);
         beginsHandler = StepDefinitions.beginsHandler(step);
         hasRecipients = step instanceof RecipientListDefinition;
-        hasDeadLetters = hasRecipients && hasDeadLetters(context, ProcessorDefinitionHelper.getRoute(step));
+        hasDeadLetters = hasRecipients
+                && StepDefinitions.errorHandlerInForce(context, ProcessorDefinitionHelper.getRoute(step))
+                        instanceof DeadLetterChannelDefinition;
         hidesSends = hidesSends(step);
-    }
-
-    private static boolean hasDeadLetters(CamelContext context, @Nullable RouteDefinition route) {
-        Object own = route == null ? null : StepDefinitions.errorHandler(context, route.getErrorHandlerFactory());
-        return (own != null ? own : context.getCamelContextExtension().getErrorHandlerFactory())
-                instanceof DeadLetterChannelDefinition;
     }
 
     /**

@@ -43,7 +43,7 @@ public final class OutlineStep {
     public record Target(String uri, @Nullable Endpoint endpoint) {}
 
     /**
-     * What all steps of one context share.
+     * The state that all steps of one context share.
      *
      * @param routesAt gives a view of the routes that a send to the target calls, which follows their changes
      * @param answers gives what a search has found out about the present routes

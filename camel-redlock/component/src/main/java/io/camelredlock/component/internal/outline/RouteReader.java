@@ -66,12 +66,9 @@ final class RouteReader {
                 byId.computeIfAbsent(named.getId(), first -> new ArrayDeque<>()).add(built);
             }
         }
-        // A transacted step replaces the handler of the running route, but the steps inside it keep the declared one.
-        Object handler = StepDefinitions.errorHandler(context, definition.getErrorHandlerFactory());
         List<OutlineStep> steps = new ArrayList<>(childrenOf(definition, byId, route != null));
-        Object inForce =
-                handler != null ? handler : context.getCamelContextExtension().getErrorHandlerFactory();
-        if (inForce instanceof DeadLetterChannelDefinition channel) {
+        // A transacted step replaces the handler of the running route, but the steps inside it keep the declared one.
+        if (StepDefinitions.errorHandlerInForce(context, definition) instanceof DeadLetterChannelDefinition channel) {
             List<OutlineStep.Target> targets =
                     List.of(new OutlineStep.Target(resolve(channel.getDeadLetterUri()), null));
             steps.add(new OutlineStep(new ToDefinition(), null, channel, targets, List.of(), List.of(), surroundings));

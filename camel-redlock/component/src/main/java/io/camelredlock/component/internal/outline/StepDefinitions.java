@@ -15,6 +15,7 @@ import org.apache.camel.model.CatchDefinition;
 import org.apache.camel.model.IdempotentConsumerDefinition;
 import org.apache.camel.model.OnExceptionDefinition;
 import org.apache.camel.model.PolicyDefinition;
+import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
 import org.apache.camel.model.language.ConstantExpression;
@@ -97,6 +98,18 @@ public final class StepDefinitions {
                         .isEmpty();
     }
 
+    /**
+     * Returns the short name of the block around a step. {@code path} has the short names of the step and of those around it, from
+     * the inside out. A doTry does not count, because Camel lets nobody wrap it.
+     */
+    public static String parentIn(List<String> path) {
+        return path.stream()
+                .skip(1)
+                .filter(name -> !name.equals("doTry"))
+                .findFirst()
+                .orElse("route");
+    }
+
     public static boolean beginsHandler(NamedNode step) {
         return step.getParent() instanceof OnExceptionDefinition handler
                 && handler.getOutputs().indexOf(step) == 0;
@@ -118,6 +131,12 @@ public final class StepDefinitions {
      */
     public static @Nullable Object errorHandler(CamelContext context, @Nullable ErrorHandlerFactory declared) {
         return declared instanceof RefErrorHandlerDefinition named ? bean(context, null, named.getRef()) : declared;
+    }
+
+    /** Returns the error handler of the route, or else that of the context. */
+    public static @Nullable Object errorHandlerInForce(CamelContext context, @Nullable RouteDefinition route) {
+        Object own = route == null ? null : errorHandler(context, route.getErrorHandlerFactory());
+        return own != null ? own : context.getCamelContextExtension().getErrorHandlerFactory();
     }
 
     /** Looks up the bean of a reference. It ignores {@code #class:}, because resolving that would create a second bean. */

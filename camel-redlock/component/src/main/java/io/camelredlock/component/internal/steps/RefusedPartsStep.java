@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.steps;
 import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
 import io.camelredlock.component.internal.outage.SourceRoutes;
+import io.camelredlock.component.internal.outline.StepDefinitions;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Loss;
 import java.util.List;
@@ -58,12 +59,7 @@ final class RefusedPartsStep extends StepWrapper {
                 ? new RefusedPartsStep(step, SourceRoutes.of(context), check, false)
                 : step;
         // Camel makes the breaker the parent of its fallback's steps. Its other steps run on a copy.
-        String parent = path.stream()
-                .skip(1)
-                .filter(name -> !name.equals("doTry"))
-                .findFirst()
-                .orElse("");
-        return Set.of("circuitBreaker", "onFallback").contains(parent)
+        return Set.of("circuitBreaker", "onFallback").contains(StepDefinitions.parentIn(path))
                 ? new RefusedPartsStep(watched, SourceRoutes.of(context), check, true)
                 : watched;
     }

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the next in line gets when the attempt of a cancelled caller ends. {@link CancelledAttemptTest} shows why it waits for that. */
+/**
+ * Tests the turn of the next in line after the attempt of a cancelled caller.
+ * {@link CancelledAttemptTest} shows why it waits for that attempt.
+ */
 final class KeptPlaceTest {
 
     private final ModelCluster cluster = new ModelCluster(3);
