@@ -19,9 +19,11 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.Builder;
+import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.SplitDefinition;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of the rule that an item fails as a whole. */
@@ -39,6 +42,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("lengthy")
 @Execution(ExecutionMode.CONCURRENT)
 class ExemptionsIT {
+
+    /** The ways in which a part sends a copy for which nobody waits. Each returns the split, which is still open. */
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+    private enum SideCopy {
+        TAP(route -> route.split(Builder.constant("1")).wireTap("direct:side")),
+        QUEUE(route -> route.split(Builder.constant("1")).to("seda:side")),
+        AGGREGATE(route -> route.split(Builder.constant("1"))
+                .aggregate(Builder.constant(1), AggregationStrategies.groupedBody())
+                .completionSize(1)
+                .to("direct:side")
+                .end());
+
+        private final Function<RouteDefinition, ProcessorDefinition<?>> send;
+
+        SideCopy(Function<RouteDefinition, ProcessorDefinition<?>> send) {
+            this.send = send;
+        }
+    }
 
     private final RedisNodes redis = RedisNodes.start(1);
     private final TestMember member = TestMember.of(redis, "a");
@@ -163,6 +184,56 @@ class ExemptionsIT {
         assertThat(journal.entries()).containsExactly("held", "ended well");
     }
 
+    /** A breaker overwrites the correlation id, by which a copy of a part differs from the part. */
+    @ParameterizedTest
+    @EnumSource
+    void aSideCopyThatHasPassedABreakerKeepsItsFallback(SideCopy copy) throws Exception {
+        addSideWork(work -> work.circuitBreaker()
+                .to("redlock:side")
+                .process(this::loseLock)
+                .process(journal.step("stored"))
+                .onFallback()
+                .process(journal.step("saved")));
+
+        start("file:" + inbox, route -> copy.send.apply(route.to("redlock:a?onLost=ignore")));
+
+        await().atMost(PATIENCE).until(lost::isDone);
+        awaitEnd();
+        assertThat(journal.entries()).containsOnly("saved", "ended well");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSideCopyThatHasPassedABreakerLeavesTheItemDone(SideCopy copy) throws Exception {
+        addSideWork(work -> work.to("redlock:side").process(this::loseLock).process(journal.step("stored")));
+
+        start(
+                "file:" + inbox,
+                route -> copy.send.apply(route.to("redlock:a?onLost=ignore")).process(this::hold));
+
+        awaitEnd();
+        assertThat(journal.entries()).containsExactly("held", "ended well");
+    }
+
+    @Test
+    void aPartThatHasPassedNestedBreakersStillFailsTheItem() throws Exception {
+        member.route(TestRoutes.of(r -> {
+            r.from("direct:outer").circuitBreaker().to("direct:inner");
+            r.from("direct:inner").circuitBreaker().process(journal.step("asked"));
+        }));
+        start(
+                "file:" + inbox,
+                route -> route.split(Builder.constant("1"), AggregationStrategies.useOriginal(false))
+                        .to("direct:outer")
+                        .to("redlock:a")
+                        .process(this::loseLock)
+                        .process(journal.step("stored")));
+
+        awaitEnd();
+
+        assertThat(journal.entries()).startsWith("asked", "ended with LeaseLostException");
+    }
+
     @Test
     void aFallbackGetsTheWorkThatExceedsMaxHold() throws Exception {
         start(
@@ -184,6 +255,17 @@ class ExemptionsIT {
         member.addService()
                 .route(TestRoutes.of(r -> steps.accept(r.from(uri).routeId("in").process(this::follow))))
                 .start();
+    }
+
+    /** Completes {@code lost} when the side work has ended. */
+    private void addSideWork(Consumer<RouteDefinition> steps) throws Exception {
+        member.route(TestRoutes.of(r -> {
+            r.from("seda:side").to("direct:side");
+            r.from("direct:ask").circuitBreaker().log("Asking a partner");
+            steps.accept(r.from("direct:side")
+                    .process(copy -> Referee.afterEnd(copy, () -> lost.complete(null)))
+                    .to("direct:ask"));
+        }));
     }
 
     private void follow(Exchange item) {

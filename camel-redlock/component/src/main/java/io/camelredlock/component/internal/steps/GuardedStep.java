@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.outage.EndedTermCheck;
 import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.StepDefinitions;
 import io.camelredlock.component.internal.transaction.JmsMessageTransaction;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.component.internal.work.KeptLocks;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * check                  before the step                          after the step
  * JmsMessageTransaction  learns of a transacted JMS message
+ * RefusedPartsStep       recognises a part at its first step
  * ParallelParts          notes that a part is in a step           notes that it has left the step
  * WorkEnd                                                         settles the work that a send has handed on
  * LossCheck              fails an exchange that has lost a lock   ExchangeLocks takes back what a queue has refused
@@ -79,6 +81,7 @@ final class GuardedStep extends StepWrapper {
     private final ClusteredPollers pollers;
     private final StepInProgress.Kind kind;
     private final StepInProgress.Step body = this::run;
+    private final boolean mayBeginPart;
     private final boolean isSentAway;
     private final boolean sharesUnit;
     private final boolean sends;
@@ -104,6 +107,7 @@ final class GuardedStep extends StepWrapper {
         term = new EndedTermCheck(context, definition, path);
         pollers = ClusteredPollers.of(context);
         kind = StepInProgress.Kind.of(path.get(0));
+        mayBeginPart = StepDefinitions.mayBeginPart(definition);
         isSentAway = definition.getParent() instanceof OnCompletionDefinition around && isParallel(around, context);
         sharesUnit = plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork();
         sends = plain instanceof SendProcessor || plain instanceof SendDynamicProcessor;
@@ -132,9 +136,7 @@ final class GuardedStep extends StepWrapper {
 
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        if (followsTransactedJms(exchange)) {
-            JmsMessageTransaction.begin(exchange);
-        }
+        noteBeginning(exchange);
         AsyncCallback after = ParallelParts.beforeStep(exchange, callback);
         if (sends && WorkEnd.isOpenIn(exchange)) {
             after = afterSend(exchange, after);
@@ -169,6 +171,15 @@ final class GuardedStep extends StepWrapper {
             StepInProgress.cutOff(exchange);
         }
         return isNearLocks ? StepInProgress.run(kind, exchange, admitted, body) : run(exchange, admitted);
+    }
+
+    private void noteBeginning(Exchange exchange) {
+        if (followsTransactedJms(exchange)) {
+            JmsMessageTransaction.begin(exchange);
+        }
+        if (mayBeginPart) {
+            RefusedPartsStep.beforeFirstStep(exchange);
+        }
     }
 
     private boolean run(Exchange exchange, AsyncCallback callback) {

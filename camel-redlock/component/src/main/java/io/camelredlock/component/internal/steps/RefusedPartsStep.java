@@ -25,17 +25,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefusedPartsStep extends StepWrapper {
 
-    /** One pass of an exchange through the step, and the loss for which one of its parts has failed. */
-    private record Whole(String exchangeId, AtomicReference<@Nullable LeaseLostException> loss) {
+    /**
+     * One pass of an exchange through the step, and the loss for which one of its parts has failed.
+     *
+     * @param partId the part that carries this record, or null before the first step of that part
+     */
+    private record Whole(
+            String exchangeId, @Nullable String partId, AtomicReference<@Nullable LeaseLostException> loss) {
 
-        /**
-         * False for the copies of a part, as in a queue or an aggregator. A part that has passed a breaker has its own id as the
-         * correlation id.
-         */
+        /** False for the copies of a part, as in a wire tap, a queue or an aggregator. */
         boolean waitsFor(Exchange copy) {
-            Object original = copy.getProperty(ExchangePropertyKey.CORRELATION_ID);
-            return !exchangeId.equals(copy.getExchangeId())
-                    && (exchangeId.equals(original) || copy.getExchangeId().equals(original));
+            return partId != null
+                    ? partId.equals(copy.getExchangeId())
+                    : !exchangeId.equals(copy.getExchangeId())
+                            && exchangeId.equals(copy.getProperty(ExchangePropertyKey.CORRELATION_ID));
         }
     }
 
@@ -62,6 +65,17 @@ final class RefusedPartsStep extends StepWrapper {
         return Set.of("circuitBreaker", "onFallback").contains(StepDefinitions.parentIn(path))
                 ? new RefusedPartsStep(watched, SourceRoutes.of(context), check, true)
                 : watched;
+    }
+
+    /**
+     * Call this before each step at which a part can begin. Only there does the correlation id tell a part from a copy of it, because
+     * a breaker or a reply from a queue overwrites that id.
+     */
+    static void beforeFirstStep(Exchange exchange) {
+        Whole whole = WHOLE.get(exchange);
+        if (whole != null && whole.partId() == null && whole.waitsFor(exchange)) {
+            WHOLE.set(exchange, new Whole(whole.exchangeId(), exchange.getExchangeId(), whole.loss()));
+        }
     }
 
     /**
@@ -106,7 +120,7 @@ final class RefusedPartsStep extends StepWrapper {
         if (isFallback || !comesAgain(exchange, outer)) {
             return super.process(exchange, callback);
         }
-        Whole whole = new Whole(exchange.getExchangeId(), new AtomicReference<>());
+        Whole whole = new Whole(exchange.getExchangeId(), null, new AtomicReference<>());
         WHOLE.set(exchange, whole);
         return super.process(exchange, done -> {
             WHOLE.set(exchange, outer);
