@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.parts;
 
+import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.core.Lease;
 import java.sql.SQLException;
 import java.util.List;
@@ -64,6 +67,20 @@ final class Referee implements Processor {
                 return LOWEST; // after the consumer has moved its file
             }
         });
+    }
+
+    static void noteEnd(Exchange item, Journal journal) {
+        afterEnd(
+                item,
+                () -> journal.write(
+                        item.isFailed()
+                                ? "ended with " + item.getException().getClass().getSimpleName()
+                                : "ended well"));
+    }
+
+    static void awaitLoss(Exchange part) {
+        Lease lease = part.getProperty(RedlockConstants.LEASE, Lease.class);
+        await().atMost(PATIENCE).until(() -> !lease.isValid());
     }
 
     void check(Exchange part) throws Exception {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.camel;
 
+import java.util.Collection;
 import java.util.Optional;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
@@ -34,6 +35,15 @@ public final class ErrorHandlerDetection {
         }
         Optional<Object> past = PAST.get(exchange);
         return past == null || (caught(exchange).isPresent() && !past.equals(caught(exchange)));
+    }
+
+    /**
+     * Whether an error handler is waiting for the exchange, also in a route that it has called. Unlike the failure endpoint, this
+     * mark needs no earlier send, and ends with the handler.
+     */
+    public static boolean isAwaitedByErrorHandler(Exchange exchange) {
+        return exchange.getProperty(ExchangePropertyKey.FATAL_FALLBACK_ERROR_HANDLER) instanceof Collection<?> handlers
+                && !handlers.isEmpty();
     }
 
     /** Reports a step outside all handlers. If it belongs to the route that has failed, that route has continued. */

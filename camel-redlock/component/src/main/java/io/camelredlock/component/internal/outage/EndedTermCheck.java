@@ -39,6 +39,7 @@ public final class EndedTermCheck {
 
     private final SourceRoutes routes;
     private final boolean isOutermost;
+    private final boolean beginsRoute;
     private final boolean isCollected;
     private final boolean isOfHandler;
     private final boolean beginsHandler;
@@ -51,6 +52,7 @@ public final class EndedTermCheck {
         String parent = StepDefinitions.parentIn(path);
         routes = SourceRoutes.of(context);
         isOutermost = parent.equals("route");
+        beginsRoute = isOutermost && StepDefinitions.mayBeginPart(step);
         isCollected = COLLECTING.contains(parent);
         isOfHandler = !Collections.disjoint(path, HANDLERS);
         beginsHandler = StepDefinitions.beginsHandler(step);
@@ -80,6 +82,9 @@ public final class EndedTermCheck {
         }
         SourceRoute source = isOfHandler && caught == null ? null : routes.find(exchange);
         if (source == null || !source.outlook.needsOrigins()) {
+            if (source != null && beginsRoute) {
+                source.noteItem(exchange);
+            }
             return callback;
         }
         boolean isInOwnRoute = source.route.equals(ExchangeHelper.getRoute(exchange));

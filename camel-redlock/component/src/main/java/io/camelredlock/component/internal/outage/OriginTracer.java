@@ -68,6 +68,14 @@ final class OriginTracer {
         return mark(exchange, new ExchangeOrigin(id, isAggregate(exchange), now, received), null);
     }
 
+    /** Whether the consumer has created this very exchange. False unless {@link #follow} has seen its first step. */
+    boolean isItem(Exchange exchange) {
+        Trace known = traces.get(exchange);
+        return known != null
+                && known.origin().isOfConsumer()
+                && known.origin().exchangeId.equals(exchange.getExchangeId());
+    }
+
     private Trace mark(Exchange exchange, ExchangeOrigin origin, @Nullable TimeoutStart transaction) {
         TimeoutStart began = transaction == null ? TimeoutStart.now(clock) : transaction;
         Trace trace =

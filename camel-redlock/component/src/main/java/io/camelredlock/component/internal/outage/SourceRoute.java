@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
-import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.core.Ticker;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Route;
 import org.apache.camel.support.ExchangeHelper;
 
@@ -25,15 +25,25 @@ final class SourceRoute {
         this.terms = new ExchangeTerms(route, outlook);
     }
 
-    /** Whether a failure of the exchange brings its item again. Without origins, a called route may be running a wire tap's copy. */
-    boolean redelivers(Exchange exchange) {
-        if (!outlook.consumer().has(ConsumerProfile.Trait.REDELIVERS)
-                || ErrorHandlerDetection.isInCompletion(exchange)) {
-            return false;
+    /** Whether the source delivers a failed item again, and no handler keeps the failure for a lost lease from it. */
+    boolean redelivers() {
+        return outlook.consumer().has(ConsumerProfile.Trait.REDELIVERS)
+                && outlook.warnings().isEmpty();
+    }
+
+    /** Call this before a first step of the route, so that {@link #isItem} can tell the item from its copies in any route. */
+    void noteItem(Exchange exchange) {
+        if (takesLeases && redelivers() && route.equals(ExchangeHelper.getRoute(exchange))) {
+            origins.follow(exchange, false);
         }
-        return outlook.needsOrigins()
-                ? origins.follow(exchange, true).origin().isOfConsumer()
-                : route.equals(ExchangeHelper.getRoute(exchange)) && !OriginTracer.isAggregate(exchange);
+    }
+
+    /** Whether the consumer has created this very exchange. A route that computes the scheme of its lock may have no origins. */
+    boolean isItem(Exchange exchange) {
+        return takesLeases || outlook.needsOrigins()
+                ? origins.isItem(exchange)
+                : route.equals(ExchangeHelper.getRoute(exchange))
+                        && exchange.getProperty(ExchangePropertyKey.CORRELATION_ID) == null;
     }
 
     /** Returns how much longer the exchange may be held back. Call this on the thread of the step. */

@@ -74,12 +74,13 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         return id == null ? null : byId.get(id);
     }
 
-    /** Whether the exchange or a part of it can lose a lock, and its source would then deliver the failed item again. */
+    /** Whether the exchange is an item that can lose a lock, also in a part, and that its source would then deliver again. */
     public boolean redeliversAfterLostLock(Exchange exchange) {
         SourceRoute source = find(exchange);
         return source != null
                 && (source.takesLeases || !ExchangeLocks.seenBy(exchange).isEmpty())
-                && source.redelivers(exchange);
+                && source.redelivers()
+                && source.isItem(exchange);
     }
 
     @Override

@@ -21,17 +21,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fails an item if one of its parts has failed for a lost lock. A strategy or a fallback would drop that failure, and the source
- * would count the item as done. It acts only where the source delivers the item again. Thread-safe.
+ * would count the item as done. Thread-safe.
+ *
+ * <p>It acts only on the consumer's own exchange, if its source delivers it again, and on the parts for which such a step waits. Any
+ * other copy keeps its fallback and its strategy, because nothing would bring its work back.
  */
 final class RefusedPartsStep extends StepWrapper {
 
     /**
      * One pass of an exchange through the step, and the loss for which one of its parts has failed.
      *
-     * @param partId the part that carries this record, or null before the first step of that part
+     * @param partId the part that carries this record, or null before its first step. In a fallback, it is the exchange itself.
      */
     private record Whole(
             String exchangeId, @Nullable String partId, AtomicReference<@Nullable LeaseLostException> loss) {
+
+        Whole carriedBy(Exchange part) {
+            return new Whole(exchangeId, part.getExchangeId(), loss);
+        }
 
         /** False for the copies of a part, as in a wire tap, a queue or an aggregator. */
         boolean waitsFor(Exchange copy) {
@@ -74,7 +81,7 @@ final class RefusedPartsStep extends StepWrapper {
     static void beforeFirstStep(Exchange exchange) {
         Whole whole = WHOLE.get(exchange);
         if (whole != null && whole.partId() == null && whole.waitsFor(exchange)) {
-            WHOLE.set(exchange, new Whole(whole.exchangeId(), exchange.getExchangeId(), whole.loss()));
+            WHOLE.set(exchange, whole.carriedBy(exchange));
         }
     }
 
@@ -110,12 +117,13 @@ final class RefusedPartsStep extends StepWrapper {
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
         Whole outer = WHOLE.get(exchange);
-        if (isFallback
-                && outer != null
-                && outer.exchangeId().equals(exchange.getExchangeId())
-                && failsWith(outer.loss().get(), exchange)) {
-            callback.done(true);
-            return true;
+        if (isFallback && outer != null && outer.exchangeId().equals(exchange.getExchangeId())) {
+            if (failsWith(outer.loss().get(), exchange)) {
+                callback.done(true);
+                return true;
+            }
+            // The copies that the fallback makes have the correlation id of a part.
+            WHOLE.set(exchange, outer.carriedBy(exchange));
         }
         if (isFallback || !comesAgain(exchange, outer)) {
             return super.process(exchange, callback);
@@ -131,10 +139,11 @@ final class RefusedPartsStep extends StepWrapper {
         });
     }
 
+    /** A dead letter channel ends a new failure of its route, so the steps of handlers keep their fallbacks. */
     private boolean comesAgain(Exchange exchange, @Nullable Whole outer) {
-        return (outer == null || outer.exchangeId().equals(exchange.getExchangeId()))
-                ? routes.redeliversAfterLostLock(exchange)
-                : outer.waitsFor(exchange);
+        return (outer != null ? outer.waitsFor(exchange) : routes.redeliversAfterLostLock(exchange))
+                && !ErrorHandlerDetection.isAwaitedByErrorHandler(exchange)
+                && !ErrorHandlerDetection.isInCompletion(exchange);
     }
 
     private boolean failsWith(@Nullable LeaseLostException lost, Exchange exchange) {

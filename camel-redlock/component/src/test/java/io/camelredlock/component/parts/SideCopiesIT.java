@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.parts;
+
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.apache.camel.builder.Builder.constant;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.fixture.Journal;
+import io.camelredlock.component.fixture.TestMember;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.testkit.RedisNodes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.camel.Exchange;
+import org.apache.camel.ProducerTemplate;
+import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.builder.DeadLetterChannelBuilder;
+import org.apache.camel.model.ProcessorDefinition;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.support.ExchangeHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A lost lock fails an item only through the parts for which it waits. Other work keeps its fallback, because no source would deliver
+ * it again. The work passes a breaker first, which overwrites the correlation id.
+ */
+@Tag("outages")
+@Tag("slow")
+@Tag("lengthy")
+@Execution(ExecutionMode.CONCURRENT)
+class SideCopiesIT {
+
+    /** The ways in which a route sends a copy for which nobody waits. */
+    private enum Way {
+        TAP,
+        QUEUE,
+        AGGREGATE,
+        RESEQUENCE,
+        CORRELATED_COPY
+    }
+
+    /** The places from which it does so. */
+    private enum Place {
+        ROUTE,
+        SPLIT,
+        FALLBACK
+    }
+
+    private final RedisNodes redis = RedisNodes.start(1);
+    private final TestMember member = TestMember.of(redis, "a");
+    private final Journal journal = new Journal();
+    private final CompletableFuture<?> copyEnded = new CompletableFuture<>();
+
+    @TempDir
+    Path inbox;
+
+    @AfterEach
+    void stop() {
+        copyEnded.complete(null);
+        member.close();
+        redis.close();
+    }
+
+    static Stream<Arguments> copies() {
+        return Stream.of(Way.values()).flatMap(way -> Stream.of(Place.values()).map(place -> Arguments.of(way, place)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("copies")
+    void aCopyKeepsItsFallback(Way way, Place place) throws Exception {
+        addWork(work -> saveInFallback(work.to("redlock:a")));
+
+        start(route -> send(way, enter(place, route)));
+
+        await().atMost(PATIENCE).until(copyEnded::isDone);
+        assertThat(journal.entries()).contains("saved").doesNotContain("stored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"TAP", "QUEUE", "AGGREGATE", "CORRELATED_COPY"
+            }) // a resequencer takes the item's completion along
+    void theLostLockOfACopyLeavesTheItemDone(Way way) throws Exception {
+        addWork(work -> work.to("redlock:a").process(this::loseLock).process(journal.step("stored")));
+
+        start(route -> {
+            ProcessorDefinition<?> parts = enter(Place.SPLIT, route);
+            send(way, parts);
+            parts.process(part -> copyEnded.join());
+        });
+
+        assertThat(entriesAtEnd()).containsExactly("ended well");
+    }
+
+    @Test
+    void aStepInAResequencerKeepsItsFallback() throws Exception {
+        start(route -> saveInFallback(route.resequence(constant(1)).batch().to("redlock:a?timeout=5s")));
+
+        assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
+    }
+
+    @Test
+    void aDeadLetterRouteKeepsItsFallback() throws Exception {
+        addWork(work -> saveInFallback(work.to("redlock:a")));
+
+        start(route ->
+                route.errorHandler(new DeadLetterChannelBuilder("direct:work")).throwException(new Referee.BadInput()));
+
+        assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
+    }
+
+    @Test
+    void anItemThatAHandlerWouldTakeKeepsItsFallback() throws Exception {
+        addWork(work -> saveInFallback(work.to("redlock:a")));
+
+        start(route -> {
+            route.onException(Exception.class).handled(true).process(journal.step("dropped"));
+            route.to("direct:work");
+        });
+
+        assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redlock:a", "redlock:a?timeout=5s"})
+    void aPartInACalledRouteFailsTheItem(String lock) throws Exception {
+        addWork(work -> work.split(constant("1"), AggregationStrategies.useOriginal(false))
+                .to("direct:askTwice")
+                .process(this::loseLock)
+                .process(journal.step("stored")));
+
+        start(route -> route.to(lock).routingSlip(constant("direct:work")));
+
+        assertThat(entriesAtEnd()).startsWith("ended with LeaseLostException");
+    }
+
+    private static ProcessorDefinition<?> enter(Place place, RouteDefinition route) {
+        route.filter(constant(false)).to("redlock:unused"); // Only the parts of a route that can lock are watched.
+        return switch (place) {
+            case ROUTE -> route;
+            case SPLIT -> route.split(constant("1"));
+            case FALLBACK ->
+                route.circuitBreaker().throwException(new Referee.BadInput()).onFallback();
+        };
+    }
+
+    private void send(Way way, ProcessorDefinition<?> block) {
+        switch (way) {
+            case TAP -> block.wireTap("direct:work");
+            case QUEUE -> block.to("seda:work");
+            case AGGREGATE ->
+                block.aggregate(constant(1), AggregationStrategies.useLatest())
+                        .completionSize(1)
+                        .to("direct:work");
+            case RESEQUENCE -> block.resequence(constant(1)).batch().to("direct:work");
+            case CORRELATED_COPY ->
+                block.process(exchange -> {
+                    ProducerTemplate sender = exchange.getContext().createProducerTemplate();
+                    var unused = sender.asyncSend("direct:work", ExchangeHelper.createCorrelatedCopy(exchange, false));
+                });
+        }
+    }
+
+    private void saveInFallback(ProcessorDefinition<?> block) {
+        block.circuitBreaker()
+                .process(this::loseLock)
+                .process(journal.step("stored"))
+                .onFallback()
+                .process(journal.step("saved"));
+    }
+
+    private void addWork(Consumer<RouteDefinition> steps) throws Exception {
+        member.route(TestRoutes.of(r -> {
+            r.from("seda:work").to("direct:work");
+            r.from("direct:ask").circuitBreaker().log("Asking a partner");
+            r.from("direct:askTwice").circuitBreaker().to("direct:ask");
+            steps.accept(r.from("direct:work")
+                    .process(copy -> Referee.afterEnd(copy, () -> copyEnded.complete(null)))
+                    .to("direct:ask"));
+        }));
+    }
+
+    private void start(Consumer<RouteDefinition> steps) throws Exception {
+        Files.createFile(inbox.resolve("item"));
+        member.addService()
+                .route(TestRoutes.of(
+                        r -> steps.accept(r.from("file:" + inbox).process(item -> Referee.noteEnd(item, journal)))))
+                .start();
+    }
+
+    private void loseLock(Exchange exchange) {
+        redis.get(0).flush();
+        Referee.awaitLoss(exchange);
+    }
+
+    private List<String> entriesAtEnd() {
+        await().atMost(PATIENCE).until(() -> journal.entries().stream().anyMatch(entry -> entry.startsWith("ended")));
+        return journal.entries();
+    }
+}
