@@ -40,7 +40,7 @@ final class SourceRoute {
 
     /** Whether the consumer has created this very exchange. A route that computes the scheme of its lock may have no origins. */
     boolean isItem(Exchange exchange) {
-        return takesLeases || outlook.needsOrigins()
+        return (takesLeases || outlook.needsOrigins())
                 ? origins.isItem(exchange)
                 : route.equals(ExchangeHelper.getRoute(exchange))
                         && exchange.getProperty(ExchangePropertyKey.CORRELATION_ID) == null;
