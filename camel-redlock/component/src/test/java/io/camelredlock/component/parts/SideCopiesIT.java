@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.RedlockException;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,11 @@ import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.DeadLetterChannelBuilder;
+import org.apache.camel.model.OnExceptionDefinition;
 import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.ExchangeHelper;
+import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,6 +62,15 @@ class SideCopiesIT {
         ROUTE,
         SPLIT,
         FALLBACK
+    }
+
+    /** The reasons for which a failed item may not come again. */
+    private enum Obstacle {
+        HANDLER,
+        NAMED_HANDLER,
+        CONDITIONAL_HANDLER,
+        HANDLER_OF_UNSEEN_LOCK,
+        KEPT_KEY
     }
 
     private final RedisNodes redis = RedisNodes.start(1);
@@ -123,16 +136,30 @@ class SideCopiesIT {
         assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
     }
 
-    @Test
-    void anItemThatAHandlerWouldTakeKeepsItsFallback() throws Exception {
-        addWork(work -> saveInFallback(work.to("redlock:a")));
+    @ParameterizedTest
+    @EnumSource
+    void anItemThatMayNotComeAgainKeepsItsFallback(Obstacle obstacle) throws Exception {
+        addWork(work -> work.to("redlock:a"));
 
-        start(route -> {
-            route.onException(Exception.class).handled(true).process(journal.step("dropped"));
-            route.to("direct:work");
-        });
+        start(route -> saveInFallback(lockBehind(obstacle, route).split(constant("1"))));
 
         assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
+    }
+
+    @Test
+    void aPartFailsTheItemBesideAHandlerWhoseConditionSparesIt() throws Exception {
+        start(route -> {
+            route.onException(Exception.class)
+                    .onWhen(constant(false))
+                    .handled(true)
+                    .log("Dropped");
+            route.to("redlock:a")
+                    .split(constant("1"), AggregationStrategies.useOriginal(false))
+                    .process(this::loseLock)
+                    .process(journal.step("stored"));
+        });
+
+        assertThat(entriesAtEnd()).startsWith("ended with LeaseLostException");
     }
 
     @ParameterizedTest
@@ -146,6 +173,23 @@ class SideCopiesIT {
         start(route -> route.to(lock).routingSlip(constant("direct:work")));
 
         assertThat(entriesAtEnd()).startsWith("ended with LeaseLostException");
+    }
+
+    private static ProcessorDefinition<?> lockBehind(Obstacle obstacle, RouteDefinition route) {
+        if (obstacle == Obstacle.KEPT_KEY) {
+            return route.idempotentConsumer(constant(1), new MemoryIdempotentRepository())
+                    .removeOnFailure(false)
+                    .to("direct:work");
+        }
+        OnExceptionDefinition handler =
+                route.onException(obstacle == Obstacle.NAMED_HANDLER ? RedlockException.class : Exception.class);
+        if (obstacle == Obstacle.CONDITIONAL_HANDLER) {
+            handler.onWhen(constant(true));
+        }
+        handler.handled(true).log("Dropped");
+        return obstacle == Obstacle.HANDLER_OF_UNSEEN_LOCK
+                ? route.setHeader("next", constant("work")).toD("direct:${header.next}")
+                : route.to("direct:work");
     }
 
     private static ProcessorDefinition<?> enter(Place place, RouteDefinition route) {

@@ -56,7 +56,7 @@ record RouteOutageRisks(
     private static final StepSearch AROUND_WAITS = transactionsAround(WAITS_IN_TRANSACTION);
     private static final StepSearch DETACHED_LOCKS = StepSearch.beforeDeadLetters(RouteOutageRisks::detachesLock);
     private static final StepSearch HOLDERS = new StepSearch(any -> true, RouteOutageRisks::holdersOf);
-    private static final SwallowingHandlers OF_LEASE = new SwallowingHandlers(LeaseLostException.class, any -> true);
+    static final SwallowingHandlers OF_LEASE = new SwallowingHandlers(LeaseLostException.class, any -> true);
     private static final SwallowingHandlers OF_TERM =
             new SwallowingHandlers(LeadershipLostException.class, any -> true);
     private static final List<SwallowingHandlers> OF_WAIT = List.of(

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
-import io.camelredlock.component.internal.outline.ConsumerProfile;
 import io.camelredlock.core.Ticker;
 import org.apache.camel.Exchange;
-import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Route;
 import org.apache.camel.support.ExchangeHelper;
 
@@ -15,35 +13,21 @@ final class SourceRoute {
     final OriginTracer origins;
     final Route route;
     final ExchangeTerms terms;
-    final boolean takesLeases;
+    final Redelivery afterLostLock;
 
-    SourceRoute(Route route, RouteOutageRisks outlook, boolean takesLeases) {
-        this.takesLeases = takesLeases;
+    SourceRoute(Route route, RouteOutageRisks outlook, Redelivery afterLostLock) {
+        this.afterLostLock = afterLostLock;
         this.route = route;
         this.outlook = outlook;
         this.origins = new OriginTracer(route.getRouteId());
         this.terms = new ExchangeTerms(route, outlook);
     }
 
-    /** Whether the source delivers a failed item again, and no handler keeps the failure for a lost lease from it. */
-    boolean redelivers() {
-        return outlook.consumer().has(ConsumerProfile.Trait.REDELIVERS)
-                && outlook.warnings().isEmpty();
-    }
-
-    /** Call this before a first step of the route, so that {@link #isItem} can tell the item from its copies in any route. */
+    /** Call this before a first step of a route, so that the origins can tell the item from its copies in any called route. */
     void noteItem(Exchange exchange) {
-        if (takesLeases && redelivers() && route.equals(ExchangeHelper.getRoute(exchange))) {
+        if (afterLostLock != Redelivery.NONE && route.equals(ExchangeHelper.getRoute(exchange))) {
             origins.follow(exchange, false);
         }
-    }
-
-    /** Whether the consumer has created this very exchange. A route that computes the scheme of its lock may have no origins. */
-    boolean isItem(Exchange exchange) {
-        return (takesLeases || outlook.needsOrigins())
-                ? origins.isItem(exchange)
-                : route.equals(ExchangeHelper.getRoute(exchange))
-                        && exchange.getProperty(ExchangePropertyKey.CORRELATION_ID) == null;
     }
 
     /** Returns how much longer the exchange may be held back. Call this on the thread of the step. */

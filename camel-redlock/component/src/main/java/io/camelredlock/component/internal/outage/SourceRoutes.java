@@ -13,7 +13,6 @@ import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
-import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.core.Redlock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,13 +73,16 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         return id == null ? null : byId.get(id);
     }
 
-    /** Whether the exchange is an item that can lose a lock, also in a part, and that its source would then deliver again. */
-    public boolean redeliversAfterLostLock(Exchange exchange) {
+    /** Says what the source of the exchange does with an item that fails for a lost lock. */
+    public Redelivery afterLostLock(Exchange exchange) {
         SourceRoute source = find(exchange);
-        return source != null
-                && (source.takesLeases || !ExchangeLocks.seenBy(exchange).isEmpty())
-                && source.redelivers()
-                && source.isItem(exchange);
+        return source == null ? Redelivery.NONE : source.afterLostLock;
+    }
+
+    /** Whether a consumer has created this very exchange. Ask only if its source {@link #afterLostLock redelivers}. */
+    public boolean isItem(Exchange exchange) {
+        SourceRoute source = find(exchange);
+        return source != null && source.origins.isItem(exchange);
     }
 
     @Override
@@ -99,10 +101,8 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         try {
             ConsumerProfile source = ConsumerTable.profileOf(route.getEndpoint());
             if (source.has(Trait.CAN_WAIT)) {
-                SourceRoute examined = new SourceRoute(
-                        route,
-                        RouteOutageRisks.of(outline, source, RouteLeadership.governs(route)),
-                        outline.takesLeases());
+                RouteOutageRisks outlook = RouteOutageRisks.of(outline, source, RouteLeadership.governs(route));
+                SourceRoute examined = new SourceRoute(route, outlook, Redelivery.of(outline, outlook));
                 byId.put(route.getRouteId(), examined);
                 enginesHolding(route, examined.outlook).forEach(engine -> examined.origins.use(engine.ticker()));
                 guardItems(examined);

@@ -63,6 +63,13 @@ final class SwallowingHandlers {
                 .toList();
     }
 
+    /** Whether the step is a clause for the failure with an onWhen. {@link #of} leaves those out, because they seldom take it. */
+    boolean dependsOnCondition(OutlineStep step) {
+        boolean hasCondition = (step.definition instanceof CatchDefinition caught && caught.getOnWhen() != null)
+                || (step.definition instanceof OnExceptionDefinition clause && clause.getOnWhen() != null);
+        return hasCondition && types.stream().anyMatch(StepDefinitions.caughtBy(step.definition)::contains);
+    }
+
     private Optional<Catcher> ownedBy(OutlineStep step) {
         return step.is("route") ? ofRoute(step) : step.is("doTry") ? ofTry(step) : Optional.empty();
     }

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
+import io.camelredlock.component.internal.outage.Redelivery;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.outline.StepDefinitions;
 import io.camelredlock.core.LeaseLostException;
@@ -49,28 +50,38 @@ final class RefusedPartsStep extends StepWrapper {
         }
     }
 
+    private enum Role {
+        PARTS,
+        BREAKER,
+        FALLBACK
+    }
+
     private static final ProtectedExchangeProperty<Whole> WHOLE = new ProtectedExchangeProperty<>("CamelRedlockWhole");
 
     private final SourceRoutes routes;
     private final LossCheck check;
-    private final boolean isFallback;
+    private final Role role;
 
-    private RefusedPartsStep(Processor step, SourceRoutes routes, LossCheck check, boolean isFallback) {
+    private RefusedPartsStep(Processor step, SourceRoutes routes, LossCheck check, Role role) {
         super(step);
         this.routes = routes;
         this.check = check;
-        this.isFallback = isFallback;
+        this.role = role;
     }
 
     /** Returns the step unchanged unless it waits for parts, or belongs to a fallback. */
     static Processor of(CamelContext context, List<String> path, Processor step, LossCheck check) {
         Processor watched = Set.of("split", "multicast", "recipientList", "enrich", "circuitBreaker")
                         .contains(path.get(0))
-                ? new RefusedPartsStep(step, SourceRoutes.of(context), check, false)
+                ? new RefusedPartsStep(
+                        step,
+                        SourceRoutes.of(context),
+                        check,
+                        path.get(0).equals("circuitBreaker") ? Role.BREAKER : Role.PARTS)
                 : step;
         // Camel makes the breaker the parent of its fallback's steps. Its other steps run on a copy.
         return Set.of("circuitBreaker", "onFallback").contains(StepDefinitions.parentIn(path))
-                ? new RefusedPartsStep(watched, SourceRoutes.of(context), check, true)
+                ? new RefusedPartsStep(watched, SourceRoutes.of(context), check, Role.FALLBACK)
                 : watched;
     }
 
@@ -117,7 +128,7 @@ final class RefusedPartsStep extends StepWrapper {
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
         Whole outer = WHOLE.get(exchange);
-        if (isFallback && outer != null && outer.exchangeId().equals(exchange.getExchangeId())) {
+        if (role == Role.FALLBACK && outer != null && outer.exchangeId().equals(exchange.getExchangeId())) {
             if (failsWith(outer.loss().get(), exchange)) {
                 callback.done(true);
                 return true;
@@ -125,7 +136,7 @@ final class RefusedPartsStep extends StepWrapper {
             // The copies that the fallback makes have the correlation id of a part.
             WHOLE.set(exchange, outer.carriedBy(exchange));
         }
-        if (isFallback || !comesAgain(exchange, outer)) {
+        if (role == Role.FALLBACK || !comesAgain(exchange, outer)) {
             return super.process(exchange, callback);
         }
         Whole whole = new Whole(exchange.getExchangeId(), null, new AtomicReference<>());
@@ -139,9 +150,14 @@ final class RefusedPartsStep extends StepWrapper {
         });
     }
 
-    /** A dead letter channel ends a new failure of its route, so the steps of handlers keep their fallbacks. */
+    /**
+     * A fallback may be all that saves the work, so a breaker keeps it in any doubt. The routes of handlers keep theirs too, because a
+     * dead letter channel ends a new failure.
+     */
     private boolean comesAgain(Exchange exchange, @Nullable Whole outer) {
-        return (outer != null ? outer.waitsFor(exchange) : routes.redeliversAfterLostLock(exchange))
+        Redelivery redelivery = routes.afterLostLock(exchange);
+        return (role == Role.BREAKER ? redelivery == Redelivery.EXPECTED : redelivery != Redelivery.NONE)
+                && (outer != null ? outer.waitsFor(exchange) : routes.isItem(exchange))
                 && !ErrorHandlerDetection.isAwaitedByErrorHandler(exchange)
                 && !ErrorHandlerDetection.isInCompletion(exchange);
     }

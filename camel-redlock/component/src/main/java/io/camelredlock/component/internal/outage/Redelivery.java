@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outage;
+
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.StepSearch;
+import org.apache.camel.model.IdempotentConsumerDefinition;
+
+/** Whether an item that fails for a lost lock runs again. */
+public enum Redelivery {
+
+    /** The source forgets the item, or the route has a finding, or we see none of its locks and so cannot judge its handlers. */
+    NONE,
+
+    /** A handler may end the failure, or an idempotent consumer may take the item for a duplicate. */
+    DOUBTFUL,
+
+    /** Nothing that we can see prevents it. */
+    EXPECTED;
+
+    private static final StepSearch OBSTACLES = StepSearch.beforeDeadLetters(
+            step -> RouteOutageRisks.OF_LEASE.dependsOnCondition(step) || mayKeepKey(step));
+
+    static Redelivery of(RouteOutline outline, RouteOutageRisks outlook) {
+        if (!outlook.consumer().has(Trait.REDELIVERS) || !outlook.warnings().isEmpty() || !outline.takesLeases()) {
+            return NONE;
+        }
+        boolean reachesSource = RouteOutageRisks.OF_LEASE
+                .of(outline.root(), outline.reachesLease())
+                .isEmpty();
+        return reachesSource && !OBSTACLES.findsFrom(outline.root()) ? EXPECTED : DOUBTFUL;
+    }
+
+    private static boolean mayKeepKey(OutlineStep step) {
+        return step.definition instanceof IdempotentConsumerDefinition once
+                && once.getRemoveOnFailure() != null
+                && !Boolean.parseBoolean(once.getRemoveOnFailure());
+    }
+}
