@@ -139,7 +139,7 @@ class SideCopiesIT {
     @ParameterizedTest
     @EnumSource
     void anItemThatMayNotComeAgainKeepsItsFallback(Obstacle obstacle) throws Exception {
-        addWork(work -> work.to("redlock:a"));
+        member.route(TestRoutes.of(r -> r.from("direct:work").to("redlock:a")));
 
         start(route -> saveInFallback(lockBehind(obstacle, route).split(constant("1"))));
 
