@@ -85,7 +85,9 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
     /** See src-docs/reference/known-issues.md#a-good-part-is-also-set-aside. */
     boolean maySetGoodPartAside() {
         return source == Source.TICK
-                ? shape == Shape.BREAKER || shape == Shape.BREAKER_IN_SPLIT
+                ? shape == Shape.BREAKER
+                        || shape == Shape.BREAKER_IN_SPLIT
+                        || (shape == Shape.TRANSACTED && handler == Handler.CONTINUED)
                 : hold == Hold.WRAPS_INTERRUPT && shape.sendsUnseen() && handler.takesAll();
     }
 

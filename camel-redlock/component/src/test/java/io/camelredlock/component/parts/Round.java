@@ -3,6 +3,7 @@ package io.camelredlock.component.parts;
 
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -99,7 +100,7 @@ final class Round {
                 .filteredOn(finding -> !finding.endsWith(":split-drops-parts"))
                 .noneMatch(finding -> finding.startsWith(cell.name() + ":"));
         assertThat(standstills.get(cell)).isNull();
-        referee.judge();
+        assertThatCode(referee::judge).as(cell.name()).doesNotThrowAnyException();
         if (cell.source().isFolder()) {
             assertThat(sources.archiveOf(cell)).hasContent(Referee.ITEM);
         }
