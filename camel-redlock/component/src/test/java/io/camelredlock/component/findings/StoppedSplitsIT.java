@@ -35,6 +35,7 @@ final class StoppedSplitsIT extends LeavingLeader {
         HANDLED,
         CONTINUED,
         PASSED_ON,
+        HANDLED_WITH_ROLLBACK_MARK,
         DEAD_LETTERS,
         DEAD_LETTERS_BUT_ALL_CONTINUED
     }
@@ -117,8 +118,13 @@ final class StoppedSplitsIT extends LeavingLeader {
         }
         if (handler != Handler.NONE && handler != Handler.DEAD_LETTERS) {
             OnExceptionDefinition clause = route.onException(Exception.class).to("direct:keep");
+            if (handler == Handler.HANDLED_WITH_ROLLBACK_MARK) {
+                clause.markRollbackOnly();
+            }
             clause.setUseOriginalMessage(String.valueOf(usesOriginal));
-            (handler.name().endsWith("CONTINUED") ? clause.continued(true) : clause.handled(handler == Handler.HANDLED))
+            (handler.name().endsWith("CONTINUED")
+                            ? clause.continued(true)
+                            : clause.handled(handler.name().startsWith("HANDLED")))
                     .end();
         }
     }

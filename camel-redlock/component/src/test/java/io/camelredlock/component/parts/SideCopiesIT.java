@@ -70,6 +70,7 @@ class SideCopiesIT {
         NAMED_HANDLER,
         CONDITIONAL_HANDLER,
         HANDLER_OF_UNSEEN_LOCK,
+        HANDLER_WITH_ROLLBACK_MARK,
         KEPT_KEY
     }
 
@@ -124,6 +125,16 @@ class SideCopiesIT {
         start(route -> saveInFallback(route.resequence(constant(1)).batch().to("redlock:a?timeout=5s")));
 
         assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
+    }
+
+    @Test
+    void aPartThatOutlastsTheTimeoutKeepsItsFallback() throws Exception {
+        addWork(work -> saveInFallback(work.process(part -> entriesAtEnd()).to("redlock:a")));
+
+        start(route -> route.multicast().parallelProcessing().timeout(1000).to("log:quick", "direct:work"));
+
+        await().atMost(PATIENCE).until(copyEnded::isDone);
+        assertThat(journal.entries()).containsExactly("ended well", "saved");
     }
 
     @Test
@@ -187,6 +198,9 @@ class SideCopiesIT {
             handler.onWhen(constant(true));
         }
         handler.handled(true).log("Dropped");
+        if (obstacle == Obstacle.HANDLER_WITH_ROLLBACK_MARK) {
+            handler.markRollbackOnly();
+        }
         return obstacle == Obstacle.HANDLER_OF_UNSEEN_LOCK
                 ? route.setHeader("next", constant("work")).toD("direct:${header.next}")
                 : route.to("direct:work");

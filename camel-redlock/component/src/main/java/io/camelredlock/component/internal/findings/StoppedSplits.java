@@ -100,7 +100,7 @@ final class StoppedSplits {
                 if (StepDefinitions.mayHandle(clause, false)
                         && !(sharesUnit && isAnyOn(clause.getUseOriginalMessage(), clause.getUseOriginalBody()))
                         && !clause.getExceptions().stream().allMatch(type -> type.startsWith("io.camelredlock."))
-                        && step.children.stream().noneMatch(inner -> inner.is("rollback", "throwException"))) {
+                        && step.children.stream().noneMatch(inner -> StepDefinitions.fails(inner.definition))) {
                     return true;
                 }
             } else if (step.bean instanceof DeadLetterChannelDefinition channel) { // the last step of an outline

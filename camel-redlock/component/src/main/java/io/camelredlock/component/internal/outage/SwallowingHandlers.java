@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
+import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepDefinitions;
 import io.camelredlock.component.internal.outline.StepSearch;
 import java.util.LinkedHashMap;
@@ -28,7 +30,7 @@ final class SwallowingHandlers {
                 step -> !step.isDeadLetterChannel(),
                 step -> ownedBy(step)
                         .filter(found -> isExposed.test(step))
-                        .map(found -> List.of(Map.entry(found.kind, found.type)))
+                        .map(found -> List.of(List.of(found.kind, found.type, found.marksRollback)))
                         .orElse(List.of()));
     }
 
@@ -37,8 +39,9 @@ final class SwallowingHandlers {
      *
      * @param type the class of exceptions by which it gets the failure
      * @param owner the route or the doTry that has it
+     * @param marksRollback whether it marks the exchange for rollback, which is a failure only for some consumers
      */
-    record Catcher(HandlerKind kind, String type, OutlineStep owner) {
+    record Catcher(HandlerKind kind, String type, OutlineStep owner, boolean marksRollback) {
 
         /** Whether it names one of our exceptions, so that its author knows what it gets. */
         boolean isMeant() {
@@ -57,9 +60,11 @@ final class SwallowingHandlers {
     }
 
     /** Returns the first handler of each kind and type that the route reaches, among those whose owner counts. */
-    List<Catcher> of(OutlineStep route, Predicate<OutlineStep> counts) {
-        return owners.firstOfEach(route, counts).stream()
+    List<Catcher> of(RouteOutline route, Predicate<OutlineStep> counts) {
+        return owners.firstOfEach(route.root(), counts).stream()
                 .flatMap(step -> ownedBy(step).stream())
+                .filter(found -> !found.marksRollback
+                        || ConsumerTable.ignoresRollbackMark(route.route().getEndpoint()))
                 .toList();
     }
 
@@ -82,7 +87,7 @@ final class SwallowingHandlers {
                         .filter(StepDefinitions.caughtBy(clause)::contains)
                         .findFirst();
                 if (type.isPresent()) {
-                    return unlessFailsAgain(step, new Catcher(HandlerKind.DO_CATCH, type.get(), block));
+                    return unlessFailsAgain(step, HandlerKind.DO_CATCH, type.get(), block);
                 }
             }
         }
@@ -95,7 +100,7 @@ final class SwallowingHandlers {
      */
     private Optional<Catcher> ofRoute(OutlineStep route) {
         Optional<Catcher> deadLetters = route.children.stream().anyMatch(OutlineStep::isDeadLetterChannel)
-                ? Optional.of(new Catcher(HandlerKind.DEAD_LETTER, Throwable.class.getName(), route))
+                ? Optional.of(new Catcher(HandlerKind.DEAD_LETTER, Throwable.class.getName(), route, false))
                 : Optional.empty();
         for (String type : types) {
             for (OutlineStep step : route.children) {
@@ -104,7 +109,7 @@ final class SwallowingHandlers {
                         && clause.getExceptions().contains(type)) {
                     return StepDefinitions.mayHandle(clause, deadLetters.isPresent())
                                     || StepDefinitions.mayContinue(clause)
-                            ? unlessFailsAgain(step, new Catcher(HandlerKind.ON_EXCEPTION, type, route))
+                            ? unlessFailsAgain(step, HandlerKind.ON_EXCEPTION, type, route)
                             : deadLetters.filter(channel -> step.children.isEmpty());
                 }
             }
@@ -112,9 +117,12 @@ final class SwallowingHandlers {
         return deadLetters;
     }
 
-    private static Optional<Catcher> unlessFailsAgain(OutlineStep clause, Catcher catcher) {
-        boolean failsAgain = clause.children.stream().anyMatch(step -> step.is("rollback", "throwException"));
-        return failsAgain ? Optional.empty() : Optional.of(catcher);
+    private static Optional<Catcher> unlessFailsAgain(
+            OutlineStep clause, HandlerKind kind, String type, OutlineStep owner) {
+        boolean failsAgain = clause.children.stream().anyMatch(step -> StepDefinitions.fails(step.definition));
+        boolean marksRollback =
+                clause.children.stream().anyMatch(step -> StepDefinitions.marksRollback(step.definition));
+        return failsAgain ? Optional.empty() : Optional.of(new Catcher(kind, type, owner, marksRollback));
     }
 
     private static Stream<String> typesOf(Class<?> failure) {

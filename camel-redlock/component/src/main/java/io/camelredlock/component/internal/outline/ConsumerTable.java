@@ -148,6 +148,11 @@ public final class ConsumerTable {
         return from != null && profileOf(from, EndpointInspector::option).has(trait);
     }
 
+    /** Whether the consumer counts an item without an exception as done, even if the route has marked it for rollback. */
+    public static boolean ignoresRollbackMark(Endpoint endpoint) {
+        return EndpointInspector.sourceOf(endpoint) instanceof ScheduledPollEndpoint;
+    }
+
     /** Whether the endpoint is a queue that gives up a message which keeps failing. Kafka can repeat one without a limit. */
     public static boolean givesUpMessages(Endpoint endpoint) {
         return EndpointInspector.kindsOf(endpoint).stream().anyMatch(QUEUES::contains)

@@ -17,7 +17,9 @@ import org.apache.camel.model.MulticastDefinition;
 import org.apache.camel.model.OnExceptionDefinition;
 import org.apache.camel.model.PolicyDefinition;
 import org.apache.camel.model.ProcessorDefinition;
+import org.apache.camel.model.RollbackDefinition;
 import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.model.ThrowExceptionDefinition;
 import org.apache.camel.model.TransactedDefinition;
 import org.apache.camel.model.errorhandler.RefErrorHandlerDefinition;
 import org.apache.camel.model.language.ConstantExpression;
@@ -76,6 +78,18 @@ public final class StepDefinitions {
         Object handled =
                 clause.getHandled() != null ? clause.getHandled().getExpressionType() : clause.getHandledPolicy();
         return handled == null ? byDefault : mayHold(handled);
+    }
+
+    /** Whether the step only marks the exchange for rollback. Unlike {@code rollback()}, that sets no exception. */
+    public static boolean marksRollback(NamedNode step) {
+        return step instanceof RollbackDefinition rollback
+                && (Boolean.parseBoolean(rollback.getMarkRollbackOnly())
+                        || Boolean.parseBoolean(rollback.getMarkRollbackOnlyLast()));
+    }
+
+    /** Whether the step leaves an exception on the exchange. */
+    public static boolean fails(NamedNode step) {
+        return step instanceof ThrowExceptionDefinition || (step instanceof RollbackDefinition && !marksRollback(step));
     }
 
     /** Whether the clause can let the route go on after a failure. */
