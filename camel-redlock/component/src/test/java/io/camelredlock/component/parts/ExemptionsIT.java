@@ -95,6 +95,39 @@ class ExemptionsIT {
     }
 
     @Test
+    void aHandlerWithARollbackMarkLeavesTheTermChecked() throws Exception {
+        member.route(TestRoutes.of(r -> r.from("direct:audit")
+                .onException(Exception.class)
+                .handled(true)
+                .markRollbackOnly()
+                .end()
+                .log("Audited")));
+        start(
+                "master:n:file:" + inbox,
+                route -> route.to("direct:audit").split(Builder.constant("1,2")).process(this::hold));
+
+        endTerm();
+
+        assertThat(journal.entries()).contains("ended with LeadershipLostException");
+    }
+
+    @Test
+    void aSlipThatEndsLateIsNotHandedToAHandlerWithARollbackMark() throws Exception {
+        member.route(TestRoutes.of(r -> r.from("direct:slow").process(this::hold)));
+        start("master:n:file:" + inbox, route -> {
+            route.onException(Exception.class)
+                    .handled(true)
+                    .process(journal.step("rolled back"))
+                    .markRollbackOnly();
+            route.routingSlip(Builder.constant("direct:slow"));
+        });
+
+        endTerm();
+
+        assertThat(journal.entries()).contains("ended well").doesNotContain("rolled back");
+    }
+
+    @Test
     void aHandlerMayEndTheLossOfALock() throws Exception {
         start("file:" + inbox, route -> {
             route.onException(LeaseLostException.class).handled(true).process(journal.step("saved"));

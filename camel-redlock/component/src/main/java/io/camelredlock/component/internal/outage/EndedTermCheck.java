@@ -107,7 +107,7 @@ public final class EndedTermCheck {
             return null;
         }
         return done -> {
-            boolean isCutShort = mayLackWork(exchange) ? term.refuses() : term.lacksPartOf(exchange);
+            boolean isCutShort = mayLackWork(exchange, source) ? term.refuses() : term.lacksPartOf(exchange);
             if (isCutShort && exchange.getException(LeadershipLostException.class) == null) {
                 term.fail(exchange);
             }
@@ -115,8 +115,10 @@ public final class EndedTermCheck {
         };
     }
 
-    private boolean mayLackWork(Exchange exchange) {
-        return exchange.isFailed() || hidesSends || (hasRecipients && mayHaveHandledInterrupt(exchange));
+    /** A step that has succeeded may have finished its item, so it fails only where no finding says that the item could be lost. */
+    private boolean mayLackWork(Exchange exchange, SourceRoute source) {
+        boolean mayHideLoss = hidesSends || (hasRecipients && mayHaveHandledInterrupt(exchange));
+        return exchange.isFailed() || (mayHideLoss && source.outlook.warnings().isEmpty());
     }
 
     /**

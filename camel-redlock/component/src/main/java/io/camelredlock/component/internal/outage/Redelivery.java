@@ -30,8 +30,9 @@ public enum Redelivery {
         if (!outlook.consumer().has(Trait.REDELIVERS) || !outlook.warnings().isEmpty() || !outline.takesLeases()) {
             return NONE;
         }
-        boolean reachesSource =
-                RouteOutageRisks.OF_LEASE.of(outline, outline.reachesLease()).isEmpty();
+        boolean reachesSource = RouteOutageRisks.OF_LEASE
+                .withIgnoredMarks(outline, outline.reachesLease())
+                .isEmpty();
         return reachesSource && !OBSTACLES.findsFrom(outline.root()) ? EXPECTED : DOUBTFUL;
     }
 

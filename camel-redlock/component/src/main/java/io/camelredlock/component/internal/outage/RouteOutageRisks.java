@@ -68,8 +68,7 @@ record RouteOutageRisks(
         OutlineStep root = outline.root();
         boolean hasLocks = outline.mayTakeLeases() && root.reachesLock(); // a dead letter has failed already
         boolean reachesConsumer = hasLocks
-                && OF_WAIT.stream()
-                        .allMatch(kind -> kind.of(outline, any -> true).isEmpty())
+                && OF_WAIT.stream().allMatch(kind -> kind.of(root, any -> true).isEmpty())
                 && !DETACHED_LOCKS.findsFrom(root);
         Function<StepSearch, Stream<OutlineStep>> find =
                 search -> outline.mayTakeLeases() ? search.firstOfEach(root, any -> true).stream() : Stream.empty();
@@ -79,7 +78,7 @@ record RouteOutageRisks(
                 reachesConsumer
                         && source.has(Trait.REDELIVERS)
                         && source.lossWhilePaused().isEmpty(),
-                isLed && OF_TERM.of(outline, any -> true).isEmpty() && source.has(Trait.REDELIVERS),
+                isLed && OF_TERM.of(root, any -> true).isEmpty() && source.has(Trait.REDELIVERS),
                 ofConsumer(route.getEndpoint()),
                 ofDelivery(source, hasLocks, reachesConsumer),
                 find.apply(AROUND_LOCKS)
@@ -185,8 +184,8 @@ record RouteOutageRisks(
 
     private static List<Risk> warnings(RouteOutline outline, ConsumerProfile source, boolean isLed) {
         List<SwallowingHandlers.Catcher> ofLease =
-                outline.takesLeases() ? OF_LEASE.of(outline, outline.reachesLease()) : List.of();
-        List<SwallowingHandlers.Catcher> ofTerm = isLed ? OF_TERM.of(outline, any -> true) : List.of();
+                outline.takesLeases() ? OF_LEASE.withIgnoredMarks(outline, outline.reachesLease()) : List.of();
+        List<SwallowingHandlers.Catcher> ofTerm = isLed ? OF_TERM.withIgnoredMarks(outline, any -> true) : List.of();
         if (source.has(Trait.IN_MEMORY)) {
             String cure = "Consume from a broker, such as jms: with transacted=true&lazyCreateTransactionManager=false";
             if (!isLed) { // camel-master stops the error handlers too

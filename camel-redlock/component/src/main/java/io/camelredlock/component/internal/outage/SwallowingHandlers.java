@@ -60,11 +60,25 @@ final class SwallowingHandlers {
     }
 
     /** Returns the first handler of each kind and type that the route reaches, among those whose owner counts. */
-    List<Catcher> of(RouteOutline route, Predicate<OutlineStep> counts) {
-        return owners.firstOfEach(route.root(), counts).stream()
+    List<Catcher> of(OutlineStep route, Predicate<OutlineStep> counts) {
+        return find(route, counts, false);
+    }
+
+    /**
+     * Adds the handlers whose rollback mark the consumer ignores. They get a finding, but must not end the checks of a term: one such
+     * handler in a called route would leave all other steps unprotected.
+     */
+    List<Catcher> withIgnoredMarks(RouteOutline outline, Predicate<OutlineStep> counts) {
+        return find(
+                outline.root(),
+                counts,
+                ConsumerTable.ignoresRollbackMark(outline.route().getEndpoint()));
+    }
+
+    private List<Catcher> find(OutlineStep route, Predicate<OutlineStep> counts, boolean withMarks) {
+        return owners.firstOfEach(route, counts).stream()
                 .flatMap(step -> ownedBy(step).stream())
-                .filter(found -> !found.marksRollback
-                        || ConsumerTable.ignoresRollbackMark(route.route().getEndpoint()))
+                .filter(found -> withMarks || !found.marksRollback)
                 .toList();
     }
 

@@ -150,7 +150,9 @@ public final class ConsumerTable {
 
     /** Whether the consumer counts an item without an exception as done, even if the route has marked it for rollback. */
     public static boolean ignoresRollbackMark(Endpoint endpoint) {
-        return EndpointInspector.sourceOf(endpoint) instanceof ScheduledPollEndpoint;
+        Endpoint source = EndpointInspector.sourceOf(endpoint);
+        // A transacted step joins the transaction in which jpa: consumes its rows.
+        return source instanceof ScheduledPollEndpoint && !EndpointInspector.isOf(source, "jpa");
     }
 
     /** Whether the endpoint is a queue that gives up a message which keeps failing. Kafka can repeat one without a limit. */

@@ -70,7 +70,7 @@ final class SwallowingHandlersTest extends WithoutRedis {
     private void assertAgreesWithCamel(RouteOutline outline) {
         Exchange sent = context.createProducerTemplate().send("direct:in", exchange -> {});
 
-        assertThat(new SwallowingHandlers(IOException.class, any -> true).of(outline, any -> true))
+        assertThat(new SwallowingHandlers(IOException.class, any -> true).of(outline.root(), any -> true))
                 .hasSize(sent.isFailed() ? 0 : 1);
     }
 }
