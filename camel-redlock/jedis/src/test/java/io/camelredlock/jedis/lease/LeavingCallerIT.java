@@ -48,9 +48,12 @@ final class LeavingCallerIT {
         RedisNode contested = nodes.all().get(1);
         contested.command("SET", KEY, "a rival");
         nodes.all().get(2).freeze();
+        long reads = contested.calls("hmget");
 
         leave(how, redlock, () -> {
             Engines.await().until(() -> granting.command("EXISTS", KEY).equals(1L));
+            // The rival stays until its node has refused. Otherwise the caller could get the lock before it leaves.
+            Engines.await().until(() -> contested.calls("hmget") > reads);
             contested.command("DEL", KEY);
         });
 
