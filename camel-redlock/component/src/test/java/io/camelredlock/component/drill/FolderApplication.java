@@ -4,7 +4,9 @@ package io.camelredlock.component.drill;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.internal.camel.CamelVersionCheck;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.LeaderChangeDrill;
 import io.camelredlock.testkit.LeaderChangeDrill.Member;
@@ -16,9 +18,13 @@ import java.util.List;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.main.Main;
+import org.apache.camel.support.PropertyBindingSupport;
+import org.apache.camel.util.PropertiesHelper;
 
 /** A poller on Camel Main. Its settings, source and target are in one folder, so a member can have a JVM of its own. */
 final class FolderApplication {
+
+    private static final String PREFIX = "camel.cluster.redlock.";
 
     private final Path folder;
     private final List<CamelContext> contexts = new ArrayList<>();
@@ -28,7 +34,7 @@ final class FolderApplication {
     FolderApplication(Path parent, String fileOptions, int stepMillis, String... clusterOptions) throws IOException {
         folder = Files.createTempDirectory(parent, "application");
         List<String> properties = new ArrayList<>(List.of("options=" + fileOptions, "step=" + stepMillis));
-        List.of(clusterOptions).forEach(option -> properties.add("camel.cluster.redlock." + option));
+        List.of(clusterOptions).forEach(option -> properties.add(PREFIX + option));
         Files.write(folder.resolve("application.properties"), properties);
         Files.createDirectory(folder.resolve("inbox"));
         Files.createFile(folder.resolve("stored"));
@@ -42,11 +48,23 @@ final class FolderApplication {
         Main main = new Main();
         main.setPropertyPlaceholderLocations("file:" + folder.resolve("application.properties"));
         LeaderChangeDrill.properties(nodes).forEach(main::addOverrideProperty);
+        main.configure().addLambdaRouteBuilder(routes -> addServiceOnOldCamel(routes.getContext()));
         main.configure()
                 .addLambdaRouteBuilder(routes -> routes.from("master:inbox:file:" + folder + "/inbox?{{options}}")
                         .routePolicy(new RedlockLeadershipPolicy())
                         .process(exchange -> store(exchange, folder.resolve("stored"))));
         return main;
+    }
+
+    /** On Camel 4.14, properties alone create no cluster service. */
+    private static void addServiceOnOldCamel(CamelContext context) throws Exception {
+        if (CamelVersionCheck.isBefore(context.getVersion(), "4.18")) {
+            RedlockClusterService service = new RedlockClusterService();
+            var options = PropertiesHelper.extractProperties(
+                    context.getPropertiesComponent().loadPropertiesAsMap(), PREFIX, false);
+            PropertyBindingSupport.build().withMandatory(true).bind(context, service, options);
+            context.addService(service);
+        }
     }
 
     private static void store(Exchange exchange, Path target) throws Exception {
