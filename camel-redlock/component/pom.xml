@@ -113,6 +113,12 @@
       <artifactId>camel-jms</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Loaded only if a route names KafkaCommitOnSuccess. -->
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-kafka</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- These three are loaded only if the application has them, to learn when a transaction has committed. -->
     <dependency>
       <groupId>org.springframework</groupId>
@@ -229,11 +235,6 @@
       <scope>test</scope>
     </dependency>
     <!-- Transports for hand-over strings. -->
-    <dependency>
-      <groupId>org.apache.camel</groupId>
-      <artifactId>camel-kafka</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>

@@ -54,10 +54,11 @@ public final class FindingCases {
             early-acknowledgement | *jms:a?[>TRANSACTED]
             jms-topic-not-durable | *jms:topic:a?TRANSACTED[>&clientId=b&durableSubscriptionName=c] | Set clientId and durableSubscriptionName
             queue-in-memory | *[seda:a>jms:a?TRANSACTED] | jms: with TRANSACTED
-            kafka-skips-record | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS]
-            kafka-repeats-poll | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS]
-            kafka-loses-batch | *kafka:a?groupId=b&batching=true&[>breakOnFirstError=true&COMMITS]
-            kafka-forgets-position | *kafka:a?breakOnFirstError=true&COMMITS[>&groupId=b] | the same groupId
+            kafka-skips-record | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS&EARLIEST]
+            kafka-repeats-poll | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS&EARLIEST]
+            kafka-loses-batch | *kafka:a?groupId=b&batching=true&[>breakOnFirstError=true&LAST_STEP&EARLIEST]
+            kafka-forgets-position | *kafka:a?groupId=b&[breakOnFirstError=true&autoCommitEnable=false>breakOnFirstError=true&COMMITS&EARLIEST]
+            kafka-forgets-position | *kafka:a?breakOnFirstError=true&COMMITS[>&groupId=b&EARLIEST] | the same groupId, no seekTo, and EARLIEST
             kafka-forgets-position | *kafka:a?breakOnFirstError=true&COMMITS&groupId=b[&seekTo=BEGINNING>] | no seekTo
             move-failed | *file:{{folder}}?[moveFailed=bad>] | Remove moveFailed
             pre-move | *file:{{folder}}?[preMove=busy>] | Remove preMove
@@ -132,6 +133,8 @@ public final class FindingCases {
         String[] cells = line.replace("*", "master:orders:")
                 .replace("TRANSACTED", "transacted=true&lazyCreateTransactionManager=false")
                 .replace("COMMITS", KafkaBroker.COMMITS_ITSELF)
+                .replace("LAST_STEP", KafkaBroker.ROUTE_COMMITS)
+                .replace("EARLIEST", "autoOffsetReset=earliest")
                 .replace("ONCE", "readLock=idempotent&idempotentRepository=#once")
                 .replace("KEY", "idempotentKey=${file:name}-${file:size}-${file:modified}")
                 .split(" \\| ", -1);

@@ -203,6 +203,31 @@ final class SourceFindingsTest extends RoutesAtRest {
     }
 
     @Test
+    void aConsumerThatCannotCommitForgetsItsPosition() throws Exception {
+        member.context.getRegistry().bind("offsets", new MemoryStateRepository());
+        String options = "?groupId=billing&breakOnFirstError=true&";
+        String off = options + "autoCommitEnable=false";
+
+        assertThat(findingsOf(r -> {
+                    led(r, "master", "kafka:a" + off);
+                    underPolicy(r, "policy", "kafka:b" + off);
+                    led(r, "without-group", "kafka:c?breakOnFirstError=true&autoCommitEnable=false");
+
+                    r.from("kafka:d" + off).log("not clustered");
+                    led(r, "bean-may-commit", "kafka:e" + options + KafkaBroker.ROUTE_COMMITS);
+                    led(r, "manual", "kafka:f" + off + "&allowManualCommit=true");
+                    led(r, "offsets", "kafka:g" + off + "&offsetRepository=#offsets");
+                    led(r, "batches", "kafka:h" + off + "&batching=true");
+                    led(r, "client-commits", "kafka:i" + off + "&additionalProperties.enable.auto.commit=true");
+                }))
+                .filteredOn(found -> !found.endsWith(":kafka-batch-on-old-camel"))
+                .containsExactly(
+                        "master:kafka-forgets-position",
+                        "policy:kafka-forgets-position",
+                        "without-group:kafka-forgets-position");
+    }
+
+    @Test
     void aNewLeaderDoesNotGoOnWhereTheLastOneStopped() throws Exception {
         KafkaComponent grouped = new KafkaComponent();
         grouped.getConfiguration().setGroupId("billing");

@@ -93,7 +93,7 @@ class KafkaBatchesIT {
 
     @Test
     void theAdviceReturnsTheBatchOfAFormerLeader() throws Exception {
-        String uri = "master:n:" + topic("returned") + "&" + KafkaBroker.COMMITS_ITSELF;
+        String uri = "master:n:" + topic("returned") + "&" + KafkaBroker.ROUTE_COMMITS;
         member.addService()
                 .route(TestRoutes.of(
                         r -> r.from(uri).process(slow).process(save).process(KafkaBatchesIT::commitBatch)))
@@ -107,7 +107,7 @@ class KafkaBatchesIT {
     @Test
     @Tag("after-camel-4.14") // src-docs/reference/versions.md#differences-between-camel-releases
     void theAdviceReturnsABatchThatLosesItsLock() throws Exception {
-        String uri = topic("locked") + "&" + KafkaBroker.COMMITS_ITSELF;
+        String uri = topic("locked") + "&" + KafkaBroker.ROUTE_COMMITS;
         member.addService()
                 .route(TestRoutes.of(r -> r.from(uri)
                         .to("redlock:stock")

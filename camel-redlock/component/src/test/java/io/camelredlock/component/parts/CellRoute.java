@@ -40,12 +40,6 @@ final class CellRoute extends RouteBuilder {
             case TICK -> route.to("redlock:" + name + "?operation=oncePerTick&period=36500d");
             default -> route.routePolicy(new RedlockLeadershipPolicy());
         }
-        if (cell.source() == Cell.Source.KAFKA) {
-            route.onCompletion()
-                    .onCompleteOnly()
-                    .script(simple("${header.CamelKafkaManualCommit.commit()}"))
-                    .end();
-        }
         cell.shape().steps.accept(route.process(referee), this);
     }
 

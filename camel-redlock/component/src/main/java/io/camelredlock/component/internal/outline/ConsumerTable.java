@@ -98,12 +98,23 @@ public final class ConsumerTable {
     /** Camel's own transaction manager would subscribe anew for each message, and so miss those of a topic. */
     private static final String TRANSACTED = "transacted=true&lazyCreateTransactionManager=false on the consumer";
 
-    /** With these options, Camel up to 4.18.0 commits only the Kafka records that have succeeded. */
-    private static final String OWN_COMMITS = "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory="
-            + "#class:org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommitFactory";
+    private static final String MANUAL_COMMITS =
+            "autoCommitEnable=false&allowManualCommit=true&kafkaManualCommitFactory=#class:";
 
-    private static final String COMMIT_BLOCK = ". Camel 4.22 then commits nothing by itself, so there also add"
-            + " onCompletion().onCompleteOnly().script(simple(\"${header.CamelKafkaManualCommit.commit()}\")).end() to the route";
+    /** Names the factory as text, because its class loads only together with camel-kafka. */
+    private static final String RECORD_COMMITS = MANUAL_COMMITS + "io.camelredlock.component.KafkaCommitOnSuccess";
+
+    private static final String BATCH_COMMITS =
+            MANUAL_COMMITS + "org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommitFactory";
+
+    /** Without it, a new leader would skip the records of a partition for which the group has committed nothing yet. */
+    private static final String EARLIEST = "autoOffsetReset=earliest on the consumer";
+
+    private static final String OFFSETS_FIRST =
+            ". Kafka then reads each partition without a committed offset from its start, so"
+                    + " first set the group's offsets if the application has run before";
+
+    private static final String OWN_COMMITS = RECORD_COMMITS + "&" + EARLIEST + OFFSETS_FIRST;
 
     /** The advice to commit in the route's last step. Camel commits no Kafka batch by itself once auto-commit is off. */
     private static final String LAST_STEP =
@@ -229,7 +240,7 @@ public final class ConsumerTable {
         long millis = number(added.get("max.poll.interval.ms"), number(row.get("maxPollIntervalMs"), 300_000));
         row.deadline = new Deadline(Duration.ofMillis(millis), "Kafka's max.poll.interval.ms");
         if (!row.has("offsetRepository")) {
-            kafkaPosition(row);
+            kafkaPosition(row, added);
         }
     }
 
@@ -237,20 +248,31 @@ public final class ConsumerTable {
      * Describes where a new leader begins to read. Without {@code groupId}, Camel invents a group, whatever the additional
      * properties say. A batch is a whole poll, and a route that may commit by itself has its own rule.
      */
-    private static void kafkaPosition(ConsumerRow row) {
-        boolean isReadable = row.has("autoCommitEnable");
+    private static void kafkaPosition(ConsumerRow row, Map<?, ?> added) {
+        boolean hasNoPosition = row.has("seekTo") || !row.has("groupId");
+        boolean mayCommit = row.is("batching", true) || row.is("allowManualCommit", true);
+        String forgets =
+                ", so a new leader does not go on where the last one stopped. It skips records, or repeats all";
+        String replays =
+                ". If each leader should replay the topic, or read only live records, acknowledge this finding";
         row.harmsClusterIf(
-                isReadable && (row.has("seekTo") || !row.has("groupId")),
+                row.has("autoCommitEnable") && hasNoPosition, // the options of a subclass may be unreadable
                 FindingId.KAFKA_FORGETS_POSITION,
-                "reads Kafka " + (row.has("seekTo") ? "with seekTo" : "without a groupId")
-                        + ", so a new leader does not go on where the last one stopped. It skips records, or repeats all",
-                "Give all members the same groupId, and no seekTo. If each leader should replay the topic, or read only"
-                        + " live records, acknowledge this finding");
+                "reads Kafka " + (row.has("seekTo") ? "with seekTo" : "without a groupId") + forgets,
+                "Give all members the same groupId, no seekTo, and " + EARLIEST + OFFSETS_FIRST + replays);
         row.harmsClusterIf(
-                row.is("autoCommitEnable", true) && !row.is("batching", true) && !row.is("allowManualCommit", true),
+                !hasNoPosition
+                        && row.is("autoCommitEnable", false)
+                        && !mayCommit
+                        && !"true".equals(String.valueOf(added.get("enable.auto.commit"))),
+                FindingId.KAFKA_FORGETS_POSITION,
+                "reads Kafka with autoCommitEnable=false and cannot commit by itself" + forgets,
+                "Set breakOnFirstError=true&" + OWN_COMMITS + replays);
+        row.harmsClusterIf(
+                row.is("autoCommitEnable", true) && !mayCommit,
                 FindingId.KAFKA_REPEATS_POLL,
                 "commits only whole polls of Kafka, so the next leader repeats the records of a poll that a change of leader has cut",
-                "Set breakOnFirstError=true&" + OWN_COMMITS + " on the consumer" + COMMIT_BLOCK + BAD_RECORD);
+                "Set breakOnFirstError=true&" + OWN_COMMITS + BAD_RECORD);
     }
 
     /**
@@ -263,13 +285,12 @@ public final class ConsumerTable {
                 !row.is("breakOnFirstError", true),
                 FindingId.KAFKA_SKIPS_RECORD,
                 "skips the record",
-                "Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : "") + " on the consumer"
-                        + (commits ? COMMIT_BLOCK : "") + BAD_RECORD);
+                "Set breakOnFirstError=true" + (commits ? "&" + OWN_COMMITS : " on the consumer") + BAD_RECORD);
         if (commits) {
             row.lossWhilePaused = new Risk(
                     FindingId.KAFKA_COMMITS_AT_STOP,
                     "its consumer commits past the record while Camel stops the route",
-                    "Set " + OWN_COMMITS + " on the consumer" + COMMIT_BLOCK);
+                    "Set " + OWN_COMMITS);
         }
     }
 
@@ -277,8 +298,8 @@ public final class ConsumerTable {
     private static void kafkaBatches(ConsumerRow row) {
         boolean isManual = row.is("allowManualCommit", true);
         boolean commits = !row.is("autoCommitEnable", false) && (!isManual || row.has("kafkaManualCommitFactory"));
-        String remedy = "Set breakOnFirstError=true&" + (isManual ? "autoCommitEnable=false" : OWN_COMMITS)
-                + " on the consumer" + (isManual ? "" : LAST_STEP)
+        String remedy = "Set breakOnFirstError=true&" + (isManual ? "autoCommitEnable=false" : BATCH_COMMITS)
+                + "&" + EARLIEST + (isManual ? "" : LAST_STEP) + OFFSETS_FIRST
                 + ". A bad record then holds up its partition, so catch its exception in your step, and store that record elsewhere";
         row.losesIf(
                 commits || !row.is("breakOnFirstError", true),
