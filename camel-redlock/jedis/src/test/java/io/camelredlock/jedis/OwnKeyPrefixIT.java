@@ -73,7 +73,8 @@ final class OwnKeyPrefixIT {
 
             assertThatThrownBy(() -> assertLocks(billing))
                     .isInstanceOf(QuorumUnreachableException.class)
-                    .hasMessageContainingAll("another application", "its own keyPrefix", "align the settings");
+                    .hasMessageContainingAll(
+                            "another application", "its own keyPrefix", "align the settings", "stop all members first");
             assertLocks(billing.keyPrefix("redlock-billing:"));
             assertThat(held.isValid()).isTrue();
         }

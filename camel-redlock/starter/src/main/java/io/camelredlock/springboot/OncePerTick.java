@@ -29,7 +29,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface OncePerTick {
 
-    /** The name of the job and of its lock, the same on all members. */
+    /** The name of the job and of its lock, the same on all members. It may have properties as <code>${…}</code>, but no <code>#{…}</code>. */
     String value();
 
     /** The age, such as {@code 6h}, up to which a member runs the latest tick that all have missed. Off by default. */

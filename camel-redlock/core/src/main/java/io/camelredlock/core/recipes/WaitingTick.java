@@ -142,7 +142,7 @@ final class WaitingTick {
                     tick.time(),
                     "the schedule is marked as finished until " + Instant.ofEpochMilli(finished)
                             + ". Correct the clocks of the members. If one was ahead, also give the job a new name, or"
-                            + " no member will run it until then");
+                            + " no member will run it until then. A new name forgets the finished ticks, and a rolling deployment would run the job under both names, so stop all members first");
         } else if (finished > tick.time() && ahead > marks.schedule().earliness()) {
             LOG.warn(
                     "Skipping {}: the tick at {} has finished already. The clocks of the members differ",

@@ -79,7 +79,7 @@ public final class JobRegistry {
         // may be the application's own.
         if (owners.size() > 1 && owners.contains(ROUTE)) {
             LOG.error(
-                    "The job '{}' is declared by {}. When both are due, only one of them runs. Give each a name of its own.",
+                    "The job '{}' is declared by {}. When both are due, only one of them runs. Give each a name of its own. A new name forgets the finished ticks, and a rolling deployment would run the job under both names, so stop all members first.",
                     name,
                     String.join(" and by ", owners));
         }

@@ -36,7 +36,8 @@ public final class MasterConfirmations {
             + " That is usual at the first start on a Redis, and after a fail-over, a restart or a leader's crash. ";
 
     private static final String EVICTED = " Redis has evicted keys, perhaps those of that leader."
-            + " If this wait recurs, set its maxmemory-policy to volatile-lru or noeviction, and use a keyPrefix.";
+            + " If this wait recurs, set its maxmemory-policy to volatile-lru or noeviction, and use a keyPrefix."
+            + " A new keyPrefix forgets finished work, and gives a rolling deployment two leaders, so stop all members first.";
 
     private final NodeHistories histories;
     private final TakeoverRule rule;

@@ -36,6 +36,10 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
     /** Begins the reason when a fencing counter is out of range. */
     public static final String COUNTER_REASON = "counter: ";
 
+    /** Follows every advice to change {@code keyPrefix}. */
+    public static final String PRICE_OF_PREFIX =
+            "A new keyPrefix forgets finished work, and gives a rolling deployment two leaders, so stop all members first";
+
     private static final int LONGEST_QUOTE = 200;
 
     /** Finds the code of an error. It can stand anywhere, because Redis 6.2 prefixes errors in scripts with its own text. */
@@ -56,12 +60,15 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
             "it refuses keys in different hash slots (CROSSSLOT). If it is a member of a Redis Cluster, write redis-cluster://"
                     + " before its address. If it is a sharded database behind one endpoint, and no member gets locks from it,"
                     + " give all members one prefix with a hash tag, such as keyPrefix={redlock}: (with the colon)."
-                    + " Never change keyPrefix while members get locks, because different prefixes do not exclude each other";
+                    + " " + PRICE_OF_PREFIX;
 
     /** The words that {@code node.lua} appends to the server's error if a script cannot read the time. */
     private static final String NO_TIME = " (the script cannot run the 'time' command)";
 
     public static ErrorReply of(JedisDataException error) {
+        if (error instanceof Placeholders.RefusedPassword) {
+            return connection(of(String.valueOf(error.getMessage())).reason + Placeholders.HINT);
+        }
         return error instanceof MissingPermission
                 ? node(NO_PERMISSION + error.getMessage())
                 : of(String.valueOf(error.getMessage()));

@@ -149,7 +149,8 @@ public final class PeerSettings {
                 : "its clients differ in " + about.strip() + ": here " + String.join(" and ", values(about, ours))
                         + ", elsewhere "
                         + elsewhere + "; " + advice
-                        + ". If the others belong to another application, give this one its own keyPrefix";
+                        + ". If the others belong to another application, give this one its own keyPrefix. "
+                        + ErrorReply.PRICE_OF_PREFIX;
     }
 
     private static List<String> values(String about, List<String> notes) {

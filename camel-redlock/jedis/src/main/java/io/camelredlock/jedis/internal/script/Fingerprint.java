@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
+import io.camelredlock.jedis.internal.connection.ErrorReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,8 @@ public record Fingerprint(String clusterId, int scheme, long maxTtlMillis, doubl
     public String differencesTo(String theirs) {
         return parse(theirs)
                 .map(other -> "other members use this Redis with " + String.join(", ", differences(other))
-                        + ". If they belong to another application, give this one its own keyPrefix. Otherwise align the"
+                        + ". If they belong to another application, give this one its own keyPrefix. "
+                        + ErrorReply.PRICE_OF_PREFIX + ". If they belong to this one, align the"
                         + " settings; Redis forgets theirs 3 times their maxTtl after they last used it"
                         + (clusterId.equals(other.clusterId) ? "" : CLUSTER_ADVICE)
                         + (maxTtlMillis == other.maxTtlMillis ? "" : TTL_ADVICE)

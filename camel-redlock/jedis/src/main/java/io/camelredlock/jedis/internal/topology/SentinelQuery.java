@@ -8,6 +8,7 @@ import io.camelredlock.jedis.internal.connection.InfoReply;
 import io.camelredlock.jedis.internal.connection.MissingPermission;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
+import io.camelredlock.jedis.internal.connection.Placeholders;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
 import io.camelredlock.jedis.internal.topology.SentinelView.Peer;
 import java.time.Duration;
@@ -137,7 +138,10 @@ final class SentinelQuery implements WitnessPoller.Query<SentinelView> {
     private String explain(JedisDataException error) {
         String message = String.valueOf(error.getMessage());
         if (message.startsWith("NOAUTH")) {
-            return "authentication failed: check sentinelUsername and sentinelPassword";
+            String own = settings.jedis().sentinelPassword();
+            return "authentication failed: check sentinelUsername and sentinelPassword"
+                    + Placeholders.hintFor(
+                            own.isEmpty() ? settings.credentials().latest().password() : own);
         }
         if (error instanceof MissingPermission) {
             return "no permission: allow sentinelUsername +info +sentinel|myid +sentinel|master +sentinel|sentinels"

@@ -18,6 +18,8 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
@@ -49,8 +51,18 @@ class NodeAccessIT extends SingleNodeFixture {
         assertThat(wrong.ask(acquire("job", MINE)).reason())
                 .contains("authentication failed")
                 .contains("username and password")
-                .doesNotContain(SECRET, WRONG_SECRET);
+                .doesNotContain(SECRET, WRONG_SECRET, "placeholder");
         wrong.awaitCondition("authentication failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${UNSET_SECRET}", "{{env:UNSET_SECRET}}", "$(UNSET_SECRET)"})
+    void saysThatARefusedPasswordLooksLikeAPlaceholder(String password) {
+        assertThat(converse(options().password(password))
+                        .ask(acquire("job", MINE))
+                        .reason())
+                .contains("authentication failed", "looks like a placeholder")
+                .doesNotContain("UNSET_SECRET");
     }
 
     @Test

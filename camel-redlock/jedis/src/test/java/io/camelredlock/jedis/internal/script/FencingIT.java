@@ -83,9 +83,13 @@ class FencingIT extends SingleNodeFixture {
         Answer answer = conversation.ask(acquire("job", MINE));
 
         assertThat(answer.outcome()).isEqualTo(Outcome.INELIGIBLE);
-        assertThat(answer.reason()).startsWith("counter").contains("redlock:job");
+        assertThat(answer.reason()).startsWith("counter").contains("'" + META + "'", "delete that key");
         assertThat(redis.get("redlock:job")).isEmpty();
         assertThat(redis.command("HGET", META, "c")).isEqualTo(garbage);
+
+        redis.command("DEL", META);
+
+        assertThat(conversation.ask(acquire("job", MINE)).outcome()).isEqualTo(Outcome.GRANTED);
     }
 
     @Test

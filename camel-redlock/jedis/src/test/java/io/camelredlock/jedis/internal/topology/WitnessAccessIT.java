@@ -187,6 +187,7 @@ class WitnessAccessIT {
             RedisNode sentinel = nodes.replication().witnesses().get(0);
             String master = nodes.get(0).address();
             awaitCondition(members.connect(on(nodes.addresses())), "sentinelPassword");
+            awaitCondition(members.connect(on(nodes.addresses()).password("${UNSET}")), "looks like a placeholder");
             Map.of(
                             nodes.addresses() + "x",
                             "no master named 'mymasterx'",

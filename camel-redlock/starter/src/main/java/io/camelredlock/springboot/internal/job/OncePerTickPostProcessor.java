@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.slf4j.Logger;
@@ -62,6 +63,9 @@ public final class OncePerTickPostProcessor
                 Ordered {
 
     private static final Logger LOG = LoggerFactory.getLogger(OncePerTickPostProcessor.class);
+    private static final Pattern PLACEHOLDER = Pattern.compile("[$#]\\{.+}|\\{\\{.+}}|\\$\\(\\w+\\)");
+    private static final String PRICE_OF_NAME =
+            "A new name forgets the finished ticks, and a rolling deployment would run the job under both names, so stop all members first.";
 
     private final ConfigurableListableBeanFactory beans;
     private final SpringScheduling spring;
@@ -69,6 +73,7 @@ public final class OncePerTickPostProcessor
     private final List<Locked> locked = new CopyOnWriteArrayList<>();
     private final Map<List<Object>, Consumer<Object>> awaitingTasks = new ConcurrentHashMap<>();
     private final Set<Method> warnedListeners = ConcurrentHashMap.newKeySet();
+    private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
     private volatile boolean isRefreshed;
 
     /** A bean without its proxies, and its jobs. */
@@ -105,6 +110,7 @@ public final class OncePerTickPostProcessor
                 candidate -> AnnotatedElementUtils.hasAnnotation(candidate, OncePerTick.class))) {
             JobMethodSettings declared = JobMethodSettings.of(beanName, type, method, beans);
             warnIfListener(declared);
+            warnIfPlaceholder(declared);
             jobs.put(
                     method.getName(),
                     new MethodJob(
@@ -131,6 +137,17 @@ public final class OncePerTickPostProcessor
             LOG.warn(
                     "{} has both @OncePerTick and @EventListener. An event calls it without the lock, so it can run on two members at once, and during a pause. To run the job at the start too, remove @EventListener and use @Scheduled(fixedRate = ...). A call that is meant for every member belongs in a listener method of its own.",
                     job);
+        }
+    }
+
+    /** To evaluate it would rename the job, so that old and new members would both run it. */
+    private void warnIfPlaceholder(JobMethodSettings job) {
+        if (PLACEHOLDER.matcher(job.name()).find() && warnedNames.add(job.name())) {
+            LOG.warn(
+                    "{} has the name '{}', in which a placeholder or an expression has stayed as text. So all members share one job, whatever value it has for them. If it should tell jobs apart, write a property as ${...}, and set that. {}",
+                    job,
+                    job.name(),
+                    PRICE_OF_NAME);
         }
     }
 
@@ -184,10 +201,11 @@ public final class OncePerTickPostProcessor
                 .filter(other -> other.name().equals(added.method().name()))
                 .findFirst()
                 .ifPresent(other -> LOG.error(
-                        "The job '{}' is declared by {} and by {}. When both are due, only one of them runs. Give each a name of its own, or set perBean = true in @OncePerTick if one class has several beans.",
+                        "The job '{}' is declared by {} and by {}. When both are due, only one of them runs. Give each a name of its own, or set perBean = true in @OncePerTick if one class has several beans. {}",
                         other.name(),
                         other,
-                        added.method()));
+                        added.method(),
+                        PRICE_OF_NAME));
     }
 
     private Stream<MethodJob> jobs() {

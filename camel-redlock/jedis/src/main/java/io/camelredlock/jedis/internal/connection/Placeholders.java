@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.jedis.internal.connection;
+
+import io.camelredlock.jedis.JedisOptions;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Tells of a placeholder that nobody has replaced in an option. It changes no value, because running members may work with that
+ * very text. Stateless.
+ */
+public final class Placeholders {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Placeholders.class);
+
+    /** The forms of Spring and Quarkus, of Spring's expressions, of Camel, and of Kubernetes. */
+    private static final Pattern ANY = Pattern.compile("[$#]\\{.+}|\\{\\{.+}}|\\$\\(\\w+\\)");
+
+    static final String HINT = ". The password looks like a placeholder that nobody has replaced: set its variable, and"
+            + " write ${NAME} on Spring Boot or Quarkus, and {{env:NAME}} on Camel Main";
+
+    private Placeholders() {}
+
+    /** The server's refusal of a password that looks like a placeholder. */
+    static final class RefusedPassword extends JedisDataException {
+
+        private static final long serialVersionUID = 1L;
+
+        private RefusedPassword(JedisDataException refusal) {
+            super(refusal.getMessage());
+        }
+    }
+
+    public static void warnOfAny(JedisOptions options) {
+        warnIfIn("keyPrefix", options.keyPrefix(), ErrorReply.PRICE_OF_PREFIX);
+        warnIfIn(
+                "clusterId",
+                options.clusterId(),
+                "Stop all members before you change clusterId, or Redis refuses the new ones");
+    }
+
+    private static void warnIfIn(String option, String value, String price) {
+        if (ANY.matcher(value).find()) {
+            LOG.warn(
+                    "{} is [{}], so a placeholder has stayed in it as text. All stages with this mistake share that value, and"
+                            + " members without it have another. Set the variable, and write it as your runtime expects: ${NAME} on"
+                            + " Spring Boot. {}.",
+                    option,
+                    ErrorReply.printable(value),
+                    price);
+        }
+    }
+
+    /** Continues the reason for a refused password, without its text. Empty if it looks like no placeholder. */
+    public static String hintFor(String password) {
+        return ANY.matcher(password).find() ? HINT : "";
+    }
+
+    static JedisDataException marked(JedisDataException refusal, Credentials sent) {
+        return hintFor(sent.password()).isEmpty() || !ErrorReply.of(refusal).refusesCredentials()
+                ? refusal
+                : new RefusedPassword(refusal);
+    }
+}
