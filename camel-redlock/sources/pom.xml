@@ -11,7 +11,7 @@
 
   <artifactId>camel-redlock-sources</artifactId>
   <name>camel-redlock: real sources</name>
-  <description>Drills each row of src-docs/reference/sources.md on a real server; part of the build only with -Psources</description>
+  <description>Drills the rows of src-docs/reference/sources.md on plain Camel and real servers; part of the build only with -Psources</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -240,4 +240,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The module sources-boot drills the same rows on the same servers. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

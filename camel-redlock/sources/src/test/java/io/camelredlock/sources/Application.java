@@ -2,7 +2,6 @@
 package io.camelredlock.sources;
 
 import io.camelredlock.component.RedlockAdmin;
-import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.RouteFinding;
 import io.camelredlock.manual.Mqtt3Subscriber;
@@ -14,25 +13,28 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Component;
 import org.apache.camel.Exchange;
+import org.apache.camel.Message;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 
 /**
  * The application that a user builds from a row: members with default options, whose route checks each item and then stores it.
  *
+ * @param properties has the values of the placeholders. If it has a {@code table}, the route also writes each item there
  * @param begun hears of each item whose check begins in this JVM
  * @param stored hears of each item that any member stores
  */
-record Application(Row row, Map<String, String> placeholders, IntConsumer begun, IntConsumer stored) {
+record Application(Platform platform, Row row, Map<String, String> properties, IntConsumer begun, IntConsumer stored) {
 
     private static final Duration CHECK = Duration.ofMillis(150);
 
@@ -43,20 +45,25 @@ record Application(Row row, Map<String, String> placeholders, IntConsumer begun,
 
     /** Runs the member that {@link #launch} describes. */
     public static void main(String[] arguments) throws Exception {
-        Map<String, String> placeholders = Stream.of(arguments)
-                .skip(2)
+        Platform platform = Class.forName(arguments[0])
+                .asSubclass(Platform.class)
+                .getDeclaredConstructor()
+                .newInstance();
+        Map<String, String> properties = Stream.of(arguments)
+                .skip(3)
                 .map(pair -> pair.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-        new Application(Row.of(arguments[0]), placeholders, item -> {}, item -> System.out.println(STORED + item))
-                .start(arguments[1]);
+        IntConsumer print = item -> System.out.println(STORED + item);
+        new Application(platform, Row.of(arguments[1]), properties, item -> {}, print).start(arguments[2]);
         System.in.transferTo(OutputStream.nullOutputStream());
     }
 
     JvmProcess launch(String nodes) {
-        Stream<String> pairs = placeholders.entrySet().stream().map(pair -> pair.getKey() + "=" + pair.getValue());
+        Stream<String> names = Stream.of(platform.getClass().getName(), row.source(), nodes);
+        Stream<String> pairs = properties.entrySet().stream().map(pair -> pair.getKey() + "=" + pair.getValue());
         return JvmProcess.of(Application.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m")
-                .arguments(Stream.concat(Stream.of(row.source(), nodes), pairs).toArray(String[]::new))
+                .arguments(Stream.concat(names, pairs).toArray(String[]::new))
                 .onLine(line -> {
                     if (line.startsWith(STORED)) {
                         stored.accept(Integer.parseInt(line.substring(STORED.length())));
@@ -66,42 +73,35 @@ record Application(Row row, Map<String, String> placeholders, IntConsumer begun,
     }
 
     Member start(String nodes) throws Exception {
-        Member member = newMember(nodes);
-        member.camel().start();
-        return member;
+        return platform.start(this, nodes, true);
     }
 
     /** Asks a member that starts no route, as the manual's test does. */
     List<RouteFinding> findings() throws Exception {
-        Member member = newMember("localhost:" + FreePorts.next());
+        Member member = platform.start(this, "localhost:" + FreePorts.next(), false);
         try (AutoCloseable application = member.application()) {
-            member.camel().setAutoStartup(false);
-            member.camel().start();
             return new RedlockAdmin(member.camel(), null, "a test").findings();
         }
     }
 
-    private Member newMember(String nodes) throws Exception {
-        CamelContext camel = new DefaultCamelContext();
-        RedlockClusterService cluster = new RedlockClusterService();
-        cluster.setNodes(nodes);
-        cluster.setClusterId("shop");
-        camel.addService(cluster);
-        placeholders.forEach(camel.getPropertiesComponent()::addInitialProperty);
-        AutoCloseable clients = Clients.addTo(camel, row.scheme());
-        if (row.hasGuidesComponent()) {
-            camel.addComponent(
-                    row.scheme(), row.scheme().equals("paho") ? new Mqtt3Subscriber() : new Mqtt5Subscriber());
+    Optional<Component> guidesComponent() {
+        if (!row.hasGuidesComponent()) {
+            return Optional.empty();
         }
-        if (row.clearsRepository()) {
-            camel.addRoutes(new ClearAtEachTerm());
-        }
-        RouteBuilder.addRoutes(camel, routes -> addRoute(camel, routes));
-        return new Member(camel, () -> {
-            try (clients) {
-                camel.close();
+        return Optional.of(row.scheme().equals("paho") ? new Mqtt3Subscriber() : new Mqtt5Subscriber());
+    }
+
+    RouteBuilder routes() {
+        return new RouteBuilder() {
+            @Override
+            public void configure() {
+                if (row.clearsRepository()) {
+                    bindToRegistry("inProgress", MemoryIdempotentRepository.memoryIdempotentRepository(10000));
+                    from("redlock:orders").filter(body().isEqualTo("gained")).to("bean:inProgress?method=clear");
+                }
+                addRoute(getContext(), this);
             }
-        });
+        };
     }
 
     private void addRoute(CamelContext camel, RouteBuilder routes) {
@@ -122,21 +122,27 @@ record Application(Row row, Map<String, String> placeholders, IntConsumer begun,
             route.to("direct:work");
             route = routes.from("direct:work");
         }
-        route.process(exchange -> step(exchange, begun, CHECK)).process(exchange -> step(exchange, stored, ANSWER));
+        route.process(exchange -> step(exchange, begun, CHECK));
+        if (properties.containsKey("table")) {
+            route.to("direct:write");
+            routes.from("direct:write")
+                    .transacted()
+                    .to("sql:insert into {{table}} values (cast(# as int)) on conflict do nothing");
+        }
+        route.process(exchange -> step(exchange, stored, ANSWER));
     }
 
     private void step(Exchange exchange, IntConsumer listener, Duration length) throws InterruptedException {
-        listener.accept(Clients.itemIn(exchange.getMessage(), row.scheme()));
+        listener.accept(itemIn(exchange.getMessage()));
         Thread.sleep(length.toMillis());
     }
 
-    /** The cure of the finding {@code s3-keeps-objects-in-progress}. */
-    private static final class ClearAtEachTerm extends RouteBuilder {
-
-        @Override
-        public void configure() {
-            bindToRegistry("inProgress", MemoryIdempotentRepository.memoryIdempotentRepository(10000));
-            from("redlock:orders").filter(body().isEqualTo("gained")).to("bean:inProgress?method=clear");
-        }
+    private int itemIn(Message message) {
+        return switch (row.scheme()) {
+            case "sql", "debezium-postgres" ->
+                (Integer) message.getBody(Map.class).get("id");
+            case "jpa" -> message.getBody(Purchase.class).id;
+            default -> Integer.parseInt(message.getBody(String.class).strip());
+        };
     }
 }

@@ -7,9 +7,7 @@ import io.camelredlock.benchmarks.routes.Postgres;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.camel.CamelContext;
-import org.apache.camel.Message;
 import org.apache.camel.spi.Registry;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.amqp.rabbit.config.RetryInterceptorBuilder;
@@ -20,7 +18,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 /**
- * The beans with which an application reads a source, such as a data source.
+ * The beans with which an application without Spring Boot reads a source, such as a data source.
  * They need only the server's port, so any JVM can make them.
  */
 final class Clients {
@@ -37,7 +35,7 @@ final class Clients {
                 yield () -> {};
             }
             case "jpa" -> bind(beans, "entities", hibernate(port));
-            case "jms" -> bind(beans, "connections", artemis(port));
+            case "jms" -> bind(beans, "connections", JmsSource.newConnections(port));
             case "spring-rabbitmq" -> {
                 var requeue = RetryInterceptorBuilder.stateless()
                         .recoverer(new ImmediateRequeueMessageRecoverer())
@@ -48,19 +46,6 @@ final class Clients {
             case "aws2-s3" -> bind(beans, "s3", S3Server.newClient(port));
             default -> () -> {};
         };
-    }
-
-    static int itemIn(Message message, String scheme) {
-        return switch (scheme) {
-            case "sql", "debezium-postgres" ->
-                (Integer) message.getBody(Map.class).get("id");
-            case "jpa" -> message.getBody(Purchase.class).id;
-            default -> Integer.parseInt(message.getBody(String.class).strip());
-        };
-    }
-
-    static ActiveMQConnectionFactory artemis(int port) {
-        return new ActiveMQConnectionFactory("tcp://" + HOST + ":" + port);
     }
 
     private static DataSource database(int port) {

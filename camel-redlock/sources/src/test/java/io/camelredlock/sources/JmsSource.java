@@ -22,9 +22,17 @@ final class JmsSource implements Source {
     JmsSource(Path folder, Function<JMSContext, Destination> destination) throws Exception {
         broker.startWithJournal(folder);
         port = broker.listen();
-        connections = Clients.artemis(port);
+        connections = newConnections(port);
         sender = connections.createContext();
         this.destination = destination.apply(sender);
+    }
+
+    static ActiveMQConnectionFactory newConnections(int port) {
+        return new ActiveMQConnectionFactory(url(port));
+    }
+
+    static String url(int port) {
+        return "tcp://" + ServerProcess.HOST + ":" + port;
     }
 
     @Override

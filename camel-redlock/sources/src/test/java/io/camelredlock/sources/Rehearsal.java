@@ -1,15 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.camelredlock.component.RouteFinding;
 import io.camelredlock.testkit.LeaderChangeDrill;
 import io.camelredlock.testkit.LeaderChangeDrill.Event;
 import io.camelredlock.testkit.LeaderChangeDrill.Fault;
 import io.camelredlock.testkit.LeaderChangeDrill.Member;
+import io.camelredlock.testkit.LeaderChangeDrill.Report;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.camel.CamelContext;
+import org.apache.camel.impl.DefaultCamelContext;
 
 /** The drill of one row on its server, with all events. It tolerates what the row admits. */
 final class Rehearsal {
@@ -24,10 +31,56 @@ final class Rehearsal {
     private final Queue<Integer> stored = new ConcurrentLinkedQueue<>();
     private List<Integer> begunBeforeOutages = List.of();
 
-    Rehearsal(Row row, Source source) {
+    Rehearsal(Platform platform, Row row, Source source) {
+        this(platform, row, source, Map.of());
+    }
+
+    /** Gives the application further properties. */
+    Rehearsal(Platform platform, Row row, Source source, Map<String, String> more) {
         this.row = row;
         this.source = source;
-        this.application = new Application(row, source.placeholders(), begun::add, stored::add);
+        Map<String, String> properties = new HashMap<>(source.placeholders());
+        properties.putAll(more);
+        this.application = new Application(platform, row, properties, begun::add, stored::add);
+    }
+
+    /** Fails unless the page names the releases on this class path. */
+    void verifyReleases() throws Exception {
+        try (CamelContext camel = new DefaultCamelContext()) {
+            Package component =
+                    camel.getComponent(row.scheme(), true, false).getClass().getPackage();
+            assertThat(row.tested())
+                    .startsWith(component.getImplementationVersion())
+                    .endsWith(source.server());
+        }
+    }
+
+    /** Runs the drill, and fails unless the route does what its row says. */
+    void verify(String name) throws Exception {
+        Thread.currentThread().setName(name); // tells the drills apart in the log
+        assertThat(findings()).map(RouteFinding::id).isEqualTo(row.acknowledged());
+
+        Report report = drill().run();
+
+        System.out.println(name + "\n" + report);
+        // A row that admits a loss between two leaders admits none of running work.
+        assertThat(cutOff()).as("items that were cut off").isEmpty();
+        assertThatAnAdmittedLossHappened(report, Event.NO_LEADER);
+        assertThatAnAdmittedLossHappened(report, Event.CUT_OFF, Event.REDIS_AWAY, Event.REDIS_EMPTY);
+        assertThatAnAdmittedLossHappened(report, Event.CRASH);
+    }
+
+    /** Repeats are not demanded, because they depend on the moment of the fault. */
+    private void assertThatAnAdmittedLossHappened(Report report, Event... events) {
+        if (row.admitted(Fault.MISSING, events[0]) > 0) {
+            assertThat(events)
+                    .as("events of %s", row)
+                    .anyMatch(event -> report.count(Fault.MISSING, event) > 0, "loses items");
+        }
+    }
+
+    List<Integer> stored() {
+        return List.copyOf(stored);
     }
 
     List<RouteFinding> findings() throws Exception {
@@ -35,7 +88,7 @@ final class Rehearsal {
     }
 
     LeaderChangeDrill drill() {
-        LeaderChangeDrill drill = new LeaderChangeDrill(this::start, source::send, () -> List.copyOf(stored))
+        LeaderChangeDrill drill = new LeaderChangeDrill(this::start, source::send, this::stored)
                 .lostLeases()
                 .crashes(application::launch)
                 .patience(LONG_PATIENCE.plus(row.admittedWait()));
@@ -48,7 +101,7 @@ final class Rehearsal {
     }
 
     /** Returns the items whose work an orderly change has cut off for good. */
-    List<Integer> cutOff() {
+    private List<Integer> cutOff() {
         return begunBeforeOutages.stream()
                 .filter(item -> !stored.contains(item))
                 .toList();

@@ -8,8 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A row of the manual's table of sources, with the section that it links to. The drills have no options and no tolerances of their own,
@@ -48,6 +51,14 @@ record Row(String source, String orderly, String lostLease, String crash, String
         return found.group(1);
     }
 
+    /** Returns the rows whose first cell matches {@code -Dsources.only}, or without that property the usual ones. */
+    static List<Row> chosen(Predicate<Row> usual) throws IOException {
+        String only = System.getProperty("sources.only");
+        return all().stream()
+                .filter(only == null ? usual : row -> row.source.matches(only))
+                .toList();
+    }
+
     /** Returns this row for a user who leaves out what the pattern matches. */
     Row without(String pattern) {
         return new Row(source, orderly, lostLease, crash, section.replaceAll(pattern, ""));
@@ -65,6 +76,18 @@ record Row(String source, String orderly, String lostLease, String crash, String
     /** Returns the release of the Camel component, and then the server. */
     String tested() {
         return find("Tested with (.+?)\\.\\s", section);
+    }
+
+    boolean isTestedOnSpringBoot() {
+        return !tested().contains("without Spring Boot");
+    }
+
+    /** Returns the properties that the section asks of an application on Spring Boot. */
+    Map<String, String> springProperties() {
+        return Pattern.compile("On Spring Boot, set `(.+?)=(.+?)`")
+                .matcher(section)
+                .results()
+                .collect(Collectors.toMap(setting -> setting.group(1), setting -> setting.group(2)));
     }
 
     boolean hasPolicy() {

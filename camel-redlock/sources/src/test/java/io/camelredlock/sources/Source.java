@@ -6,7 +6,7 @@ import java.util.Map;
 /** A running server, from which the route of a {@link Row} reads numbered items. */
 interface Source extends AutoCloseable {
 
-    /** Returns the values of the placeholders in the row's URI, and those that the {@link Clients} need. */
+    /** Returns the values of the placeholders in the row's URI, and the {@code port} if a {@link Platform} must make a client. */
     Map<String, String> placeholders();
 
     /** Sends an item without the help of a member. */

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The table "orders" of a PostgreSQL, which ends with this JVM. */
 final class TableSource implements Source {
@@ -22,7 +24,7 @@ final class TableSource implements Source {
         this.folder = folder;
         port = Postgres.start(settings)
                 .orElseThrow(() -> new IOException("PostgreSQL is not installed. '.ci/run sources' installs it."));
-        database.setUrl(Postgres.url(port));
+        database.setUrl(url());
         connection = database.getConnection();
         execute("create table orders (id int primary key, done boolean default false)");
     }
@@ -42,6 +44,14 @@ final class TableSource implements Source {
     @Override
     public void send(int item) throws SQLException {
         execute("insert into orders values (" + item + ")");
+    }
+
+    String url() {
+        return Postgres.url(port);
+    }
+
+    List<Integer> items() {
+        return new JdbcTemplate(database).queryForList("select id from orders", Integer.class);
     }
 
     private void execute(String sql) throws SQLException {

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.sources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Drills the rows of src-docs/reference/sources.md as printed, on Spring Boot. {@code -Dsources.only=MQTT.*} picks rows by their first cell. */
+@Tag("slow")
+@Tag("scenario")
+@Tag("sources")
+@Execution(ExecutionMode.CONCURRENT)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+final class BootSourcesIT {
+
+    private static final Map<String, String> POOL = Map.of("spring.artemis.pool.enabled", "true");
+
+    static List<Row> rows() throws IOException {
+        return Row.chosen(row -> true).stream()
+                .filter(Row::isTestedOnSpringBoot)
+                .toList();
+    }
+
+    static List<Row> jmsRows() throws IOException {
+        return rows().stream().filter(row -> row.scheme().equals("jms")).toList();
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("rows")
+    void theRouteDoesWhatItsRowSays(Row row, @TempDir Path folder) throws Exception {
+        try (Source source = Servers.start(row, folder)) {
+            Rehearsal rehearsal = new Rehearsal(new SpringBoot(), row, source);
+            rehearsal.verifyReleases();
+            rehearsal.verify(row.source());
+        }
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("jmsRows")
+    void alsoWithThePool(Row row, @TempDir Path folder) throws Exception {
+        try (Source source = Servers.start(row, folder)) {
+            new Rehearsal(new SpringBoot(), row, source, POOL).verify(row + " with the pool");
+        }
+    }
+
+    /** Spring Boot then makes a transaction manager that does not include the broker. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("jmsRows")
+    void alsoWithADatabase(Row row, @TempDir Path folder) throws Exception {
+        try (Source source = Servers.start(row, folder);
+                TableSource table = new TableSource(folder)) {
+            Map<String, String> target = Map.of(SpringBoot.DATABASE, table.url(), "table", "orders");
+            Rehearsal rehearsal = new Rehearsal(new SpringBoot(), row, source, target);
+
+            rehearsal.verify(row + " with a database");
+
+            assertThat(table.items()).containsAll(rehearsal.stored());
+        }
+    }
+}
