@@ -654,6 +654,7 @@
       <id>sources</id>
       <modules>
         <module>camel-redlock/sources</module>
+        <module>camel-redlock/sources-boot</module>
       </modules>
     </profile>
     <!-- Runs an example or installs the jars, and compiles no test. -->
@@ -774,8 +775,8 @@
                   <!-- These projects have no parent, so the root checks them. -->
                   <include>examples/quickstart/src/**/*.java</include>
                   <include>.ci/applications/*/src/**/*.java</include>
-                  <!-- Most builds leave this module out. -->
-                  <include>camel-redlock/sources/src/**/*.java</include>
+                  <!-- Most builds leave these modules out. -->
+                  <include>camel-redlock/sources*/src/**/*.java</include>
                 </includes>
               </java>
             </configuration>
@@ -795,6 +796,7 @@
                     <sourceDirectory>${project.basedir}/examples/quickstart/src</sourceDirectory>
                     <sourceDirectory>${project.basedir}/.ci/applications</sourceDirectory>
                     <sourceDirectory>${project.basedir}/camel-redlock/sources/src</sourceDirectory>
+                    <sourceDirectory>${project.basedir}/camel-redlock/sources-boot/src</sourceDirectory>
                   </sourceDirectories>
                 </configuration>
               </execution>
