@@ -102,8 +102,8 @@ final class LockedMethod {
                 KotlinDetector.isSuspendingFunction(method) || isLate(ResolvableType.forMethodReturnType(method, bean));
         require(
                 !endsLater || (isAsync && Future.class.isAssignableFrom(method.getReturnType())),
-                "Its work goes on after it has returned, when the lock has ended. Return the finished result, add @Async to a"
-                        + " method that returns a future, or call Redlock.acquireAsync and release the lease when the work ends.");
+                "Its work goes on after it has returned, when the lock has ended. Return the finished result, or add @Async and"
+                        + " return a future, such as that of Mono.toFuture().");
     }
 
     private static boolean isLate(ResolvableType result) {

@@ -96,7 +96,7 @@ final class DeclaredLocksTest {
                 Arguments.of(PrivateMethod.class, "Remove that modifier"),
                 Arguments.of(FinalMethod.class, "Remove that modifier"),
                 Arguments.of(FinalClass.class, "final class"),
-                Arguments.of(Reactive.class, "acquireAsync"),
+                Arguments.of(Reactive.class, "Mono.toFuture()"),
                 Arguments.of(Deferred.class, "add @Async"),
                 Arguments.of(Misspelt.class, "#di is no parameter"),
                 Arguments.of(NoBraces.class, "Write a template"),
