@@ -91,6 +91,8 @@ public final class HouseRules {
             .doNotHaveFullyQualifiedName("io.camelredlock.jedis.internal.node.StandaloneThreads")
             .and()
             .doNotHaveFullyQualifiedName("io.camelredlock.component.internal.engine.PlatformThreads")
+            .and()
+            .doNotHaveFullyQualifiedName("io.camelredlock.component.internal.engine.ThreadParent")
             .should()
             .accessTargetWhere(makesThreads())
             .allowEmptyShould(true);

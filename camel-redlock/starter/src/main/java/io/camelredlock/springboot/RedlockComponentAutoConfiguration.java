@@ -2,6 +2,7 @@
 package io.camelredlock.springboot;
 
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.internal.engine.ThreadOrigin;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.camel.CamelContext;
@@ -9,6 +10,7 @@ import org.apache.camel.spi.ComponentCustomizer;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.apache.camel.support.PropertyBindingSupport;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -37,5 +39,24 @@ final class RedlockComponentAutoConfiguration {
                         .withMandatory(true)
                         .withRemoveParameters(false)
                         .bind(context.getObject(), component, new LinkedHashMap<>(options)));
+    }
+
+    /**
+     * Shows the context to the component before it starts, because a request may be the first to need the component.
+     * Camel 4.18 makes this unnecessary, because it loads {@code LossGuardPlugin}. The condition spares an application
+     * with an older component, which gets an error about the versions in its log.
+     */
+    @Bean
+    @ConditionalOnClass(name = "io.camelredlock.component.internal.engine.ThreadOrigin")
+    static BeanPostProcessor redlockThreadOrigin() {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (bean instanceof CamelContext context) {
+                    ThreadOrigin.of(context);
+                }
+                return bean;
+            }
+        };
     }
 }

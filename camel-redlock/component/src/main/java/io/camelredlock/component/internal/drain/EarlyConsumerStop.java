@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.drain;
 
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.engine.ThreadOrigin;
 import org.apache.camel.Consumer;
 import org.apache.camel.Route;
 import org.apache.camel.ShutdownRoute;
@@ -72,9 +73,9 @@ public final class EarlyConsumerStop {
         }
         isUnderWay = true;
         last = consumer;
-        route.getCamelContext()
-                .getExecutorServiceManager()
-                .newThread("RedlockConsumerStop", () -> stop(consumer))
+        ThreadOrigin.of(route.getCamelContext())
+                .threadsNamed("RedlockConsumerStop")
+                .newThread(() -> stop(consumer))
                 .start();
         return true;
     }

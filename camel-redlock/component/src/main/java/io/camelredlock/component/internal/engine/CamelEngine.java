@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * An engine with thread pools from Camel, shared by all namespaces.
  *
  * <p>Listeners, event notifiers, probes, watches and routes each have their own pool: they may block, which must not delay extensions,
- * callbacks or each other. The application's code never runs on the one timer thread.
+ * callbacks or each other. The application's code never runs on the one timer thread. All threads inherit from the {@link ThreadOrigin}.
  */
 public final class CamelEngine {
 
@@ -44,6 +45,8 @@ public final class CamelEngine {
     private static final Duration STALL = Duration.ofSeconds(1);
 
     private final ExecutorServiceManager threads;
+    private final ThreadOrigin origin;
+    private final ThreadFactory nodeThreads;
     private final List<ExecutorService> pools = new ArrayList<>();
     private final FeatureCounters counters = new FeatureCounters();
     private final Executor listeners;
@@ -63,8 +66,12 @@ public final class CamelEngine {
         embedded = options.embedded();
         JedisOptions connection = embedded.map(EmbeddedRedis::start).orElse(options.connection());
         threads = owner.getCamelContext().getExecutorServiceManager();
-        timers = threads.newScheduledThreadPool(owner, "RedlockTimers", pool(1));
-        ExecutorService callbacks = threads.newThreadPool(owner, "RedlockCallbacks", pool(CALLBACK_THREADS));
+        origin = ThreadOrigin.of(owner.getCamelContext());
+        origin.followSetUp();
+        nodeThreads = origin.around(new PlatformThreads(threads));
+        timers = origin.pool(() -> threads.newScheduledThreadPool(owner, "RedlockTimers", pool(1)));
+        ExecutorService callbacks =
+                origin.pool(() -> threads.newThreadPool(owner, "RedlockCallbacks", pool(CALLBACK_THREADS)));
         pools.addAll(List.of(timers, callbacks));
         listeners = executor(owner, "RedlockListeners", LISTENER_THREADS, LISTENER_THREADS);
         events = executor(owner, "RedlockEvents", 1, 1);
@@ -72,8 +79,7 @@ public final class CamelEngine {
         routes = executor(owner, "RedlockRoutes", ROUTE_THREADS, Integer.MAX_VALUE);
         probes = executor(owner, "RedlockProbes", PROBE_THREADS, Integer.MAX_VALUE);
         try {
-            redlock = JedisRedlock.connect(
-                    connection, options.rules(), new PlatformThreads(threads), outlasting(callbacks), metrics);
+            redlock = JedisRedlock.connect(connection, options.rules(), nodeThreads, outlasting(callbacks), metrics);
         } catch (IllegalArgumentException refusal) {
             throw Preset.explain(refusal, options.presetNote());
         }
@@ -86,7 +92,7 @@ public final class CamelEngine {
     private Executor outlasting(ExecutorService pool) {
         return task -> {
             if (pool.isShutdown() && !closed) {
-                new PlatformThreads(threads).newThread(task).start();
+                nodeThreads.newThread(task).start();
             } else {
                 pool.execute(task);
             }
@@ -94,7 +100,7 @@ public final class CamelEngine {
     }
 
     private Executor executor(Object owner, String name, int usual, int max) {
-        ExecutorService pool = threads.newCachedThreadPool(owner, name);
+        ExecutorService pool = origin.pool(() -> threads.newCachedThreadPool(owner, name));
         pools.add(pool);
         return new GrowingExecutor(usual, max, pool, check -> schedule(STALL, check));
     }

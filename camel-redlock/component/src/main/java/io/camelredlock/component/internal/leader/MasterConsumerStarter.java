@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.MasterDelegate;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.engine.ThreadOrigin;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import io.camelredlock.core.LeaderElection;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 import org.apache.camel.RouteAware;
 import org.apache.camel.StatefulService;
-import org.apache.camel.spi.ExecutorServiceManager;
 import org.apache.camel.support.ScheduledPollEndpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -108,12 +108,12 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
                 && MasterDelegate.of(master) != PrivateFields.UNKNOWN
                 && PrivateFields.read(master, "leaderPool", ScheduledExecutorService.class)
                         instanceof ScheduledExecutorService original) {
-            ExecutorServiceManager threads =
-                    master.getEndpoint().getCamelContext().getExecutorServiceManager();
-            MasterConsumerStarter ours = new MasterConsumerStarter(
-                    master, task -> threads.newThread("Leadership", task), election, onlyMastersListen, remindMaster);
+            CamelContext context = master.getEndpoint().getCamelContext();
+            ThreadFactory threads = ThreadOrigin.of(context).threadsNamed("Leadership");
+            MasterConsumerStarter ours =
+                    new MasterConsumerStarter(master, threads, election, onlyMastersListen, remindMaster);
             if (PrivateFields.write(master, "leaderPool", ScheduledExecutorService.class, ours)) {
-                threads.shutdown(original);
+                context.getExecutorServiceManager().shutdown(original);
                 return Optional.of(ours);
             }
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
+import io.camelredlock.component.internal.engine.ThreadOrigin;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
      * no plugins.
      */
     public static void addTo(CamelContext context) {
+        ThreadOrigin.of(context);
         SourceRoutes.of(context);
         ClusteredPollers.of(context);
         boolean present = context.getCamelContextExtension().getInterceptStrategies().stream()

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.engine;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
+import org.apache.camel.util.concurrent.ThreadFactoryTypeAware;
+
+/**
+ * Makes the threads of another factory inherit from a {@link ThreadParent}. With virtual threads, Camel's pools ask for
+ * a thread per task, and a wait for the parent would cost each exchange a thread switch. So each new thread first constructs a
+ * spare one, while it has only the parent's values. The parent is asked only if no spare is left. Thread-safe.
+ */
+final class OriginThreadFactory implements ThreadFactory, ThreadFactoryTypeAware {
+
+    private final ThreadFactory factory;
+    private final Supplier<ThreadParent> origin;
+    private final Queue<Child> spares = new ConcurrentLinkedQueue<>();
+
+    OriginThreadFactory(ThreadFactory factory, Supplier<ThreadParent> origin) {
+        this.factory = factory;
+        this.origin = origin;
+    }
+
+    @Override
+    public Thread newThread(Runnable task) {
+        ThreadParent parent = origin.get();
+        Child spare = spares.poll();
+        Child child = spare != null && spare.parent == parent ? spare : parent.construct(() -> new Child(parent));
+        child.task = task;
+        return child.thread;
+    }
+
+    /** Camel chooses the kind of pool by this answer. */
+    @Override
+    public boolean isVirtual() {
+        return factory instanceof ThreadFactoryTypeAware known && known.isVirtual();
+    }
+
+    /** A thread that gets its task after its construction. */
+    private final class Child {
+
+        private final ThreadParent parent;
+        private final Thread thread = factory.newThread(this::run);
+        private volatile Runnable task = () -> {};
+
+        Child(ThreadParent parent) {
+            this.parent = parent;
+        }
+
+        private void run() {
+            try {
+                spares.add(new Child(parent));
+            } finally {
+                task.run();
+            }
+        }
+    }
+}
