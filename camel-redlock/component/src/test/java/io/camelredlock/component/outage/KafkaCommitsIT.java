@@ -130,7 +130,7 @@ final class KafkaCommitsIT {
     void commitsExactlyTheFinishedRecords(Company company) throws Exception {
         start(r -> {
             r.onException(NumberFormatException.class).handled(true).log("set aside");
-            r.from("seda:notices?pollTimeout=100").log("a notice");
+            r.from("seda:notices?pollTimeout=100").process(notice -> mayGoOn.join());
             company.steps.accept(source(r).process(hold).process(save), name);
         });
 
@@ -185,14 +185,15 @@ final class KafkaCommitsIT {
                 .isEqualTo(RECORDS);
     }
 
+    /** It is the first of its poll, so Camel knows no earlier offset to which it could set the group back. */
     @Test
     void aRecordThatAnotherCompletionFailsComesAgain() throws Exception {
         start(r -> source(r).process(record -> {
-            if (isHeld(record) && !hasFailed.get()) {
+            if (!hasFailed.getAndSet(true)) {
                 record.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
                     @Override
                     public void onComplete(Exchange done) {
-                        failOnce(done);
+                        done.setException(new IllegalStateException("once"));
                     }
                 });
             } else {
