@@ -172,6 +172,13 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
         if (message.startsWith("NOPROTO") || message.contains("HELLO")) {
             return connection("it does not speak RESP3: leave protocol at RESP2");
         }
+        // Redis 5 has no code for these two refusals.
+        if (message.startsWith("ERR invalid password")) {
+            return connection(LOGIN_FAILED + ": the password is wrong; check password");
+        }
+        if (message.startsWith("ERR wrong number of arguments for 'auth'")) {
+            return connection(LOGIN_FAILED + ": it knows no user names, like any Redis before 6.0; leave username out");
+        }
         if (message.contains("AUTH")) {
             return connection(LOGIN_FAILED + ": it has no password, or not for this user; check username and password");
         }

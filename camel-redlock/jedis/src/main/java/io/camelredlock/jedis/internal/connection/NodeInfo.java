@@ -117,9 +117,25 @@ public record NodeInfo(InfoReply fields, String error, String missing, boolean i
         if (!fields.field("loading", "0").equals("0")) {
             return ErrorReply.of("LOADING").reason();
         }
-        String version = fields.field("redis_version", "");
-        boolean isTooOld = BEFORE_6.matcher(version).matches();
-        return isTooOld ? "Redis " + version + " is too old: 6.0 or later is needed" : "";
+        return BEFORE_6.matcher(version()).matches() && !isWindowsPort() ? tooOld() : "";
+    }
+
+    /** Whether the server is Redis 5.0 for Windows, the newest free port, which developers run on their own machines. */
+    public boolean isWindowsPort() {
+        return version().startsWith("5.0.") && fields.field("os", "").startsWith("Windows");
+    }
+
+    /** Returns a copy for a server that Sentinels or a Redis Cluster have named. The port for Windows must not vote there. */
+    public NodeInfo asWitnessed() {
+        return isWindowsPort() && mayVote() ? refused(tooOld()) : this;
+    }
+
+    private String tooOld() {
+        return "Redis " + version() + " is too old: 6.0 or later is needed";
+    }
+
+    private String version() {
+        return fields.field("redis_version", "");
     }
 
     /** Whether the server belongs to a Redis Cluster, although {@code nodes} names it by a plain address. */

@@ -112,7 +112,15 @@ final class ServerMonitor {
     }
 
     private NodeInfo identify(NodeInfo found) {
-        return data.identify(parts.settings().cellTag().isEmpty() ? found : found.asCell());
+        NodeInfo server = parts.settings().cellTag().isEmpty() ? found : found.asCell();
+        boolean hasPlainAddress = binding.history().isPresent();
+        server = data.identify(hasPlainAddress ? server : server.asWitnessed());
+        if (server.isWindowsPort() && server.mayVote()) {
+            parts.health()
+                    .warnOnce("it is Redis 5.0 for Windows, which is for development and tests only;"
+                            + " use Redis 6.0 or later in production");
+        }
+        return server;
     }
 
     private NodeInfo routine() {

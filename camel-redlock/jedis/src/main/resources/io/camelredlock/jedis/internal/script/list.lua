@@ -27,13 +27,17 @@ local function list()
   local prefix, cursor = string.sub(commandKey(STAR_KEY_AT), 1, -#'*' - 1), commandArgument(CURSOR_AT)
   local pattern = string.gsub(prefix, '[%*%?%[%]\\]', '\\%0') .. '*'
   local scanned = redis.pcall('SCAN', cursor, 'MATCH', pattern, 'COUNT', 1000, 'TYPE', 'string')
+  local hasAllTypes = scanned.err and string.find(scanned.err, 'syntax') -- Redis 5 lacks the option TYPE
+  if hasAllTypes then
+    scanned = redis.pcall('SCAN', cursor, 'MATCH', pattern, 'COUNT', 1000)
+  end
   if scanned.err then
     return 'REFUSED 0 it refuses the command SCAN, which only the list of locks needs: allow it by ACL SETUSER <user> +scan'
   end
   local nextCursor, keys = scanned[1], scanned[2]
   local words = {nextCursor}
   for _, key in ipairs(keys) do
-    if isLock(key) then
+    if isLock(key) and (not hasAllTypes or redis.call('TYPE', key).ok == 'string') then
       words[#words + 1] = string.gsub(string.sub(key, #prefix + 1), '.', hex)
     end
   end

@@ -34,6 +34,8 @@ class ErrorReplyTest {
                 "DENIED Redis is running in protected mode|CONNECTION|FAILED|protected mode",
                 "ERR max number of clients reached|CONNECTION|FAILED|maxclients",
                 "ERR Client sent AUTH, but no password is set|CONNECTION|FAILED|authentication failed",
+                "ERR invalid password|CONNECTION|FAILED|the password is wrong",
+                "ERR wrong number of arguments for 'auth' command|CONNECTION|FAILED|knows no user names",
                 "NOPROTO unsupported protocol version|CONNECTION|FAILED|leave protocol at RESP2",
                 "ERR unknown command 'HELLO', with args beginning with: '3'|CONNECTION|FAILED|leave protocol at RESP2",
                 "WRONGTYPE Operation against a key|CALL|FAILED|foreign type",

@@ -49,6 +49,22 @@ class NodeInfoTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "5.0.14.1, Windows, true, false",
+        "5.0.14, Linux 6.1.0 x86_64, false, false",
+        "5.0.14, '', false, false",
+        "3.0.504, Windows, false, false",
+        "7.2.5, Windows, true, true"
+    })
+    void before6OnlyThePortForWindowsVotesAndOnlyByAddress(
+            String version, String os, boolean byAddress, boolean witnessed) {
+        NodeInfo found = inspect("redis_version:" + version, "os:" + os);
+
+        assertThat(found.mayVote()).isEqualTo(byAddress);
+        assertThat(found.asWitnessed().mayVote()).isEqualTo(witnessed);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
