@@ -3,6 +3,7 @@ package io.camelredlock.testkit;
 
 import io.camelredlock.testkit.internal.proxy.ProxyFaults;
 import io.camelredlock.testkit.internal.proxy.ProxyLoop;
+import io.camelredlock.testkit.internal.server.Server;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
@@ -35,7 +36,7 @@ public final class FaultProxy implements AutoCloseable {
 
     /** The host that clients connect to. */
     public String host() {
-        return "127.0.0.1";
+        return Server.LOOPBACK;
     }
 
     /** The port that clients connect to. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
+import io.camelredlock.testkit.internal.server.Platform;
 import io.camelredlock.testkit.internal.server.ProcessGuard;
 import io.camelredlock.testkit.internal.server.Signals;
 import io.camelredlock.testkit.internal.server.TempFolder;
@@ -20,12 +21,14 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs a main class in a child JVM that a test can freeze and kill. The child inherits the class path, exchanges lines
  * with its parent on standard input and output, and exits with its parent at the latest.
  *
- * <p>Thread-safe.
+ * <p>On Windows, {@link #freeze}, {@link #thaw} and {@link #terminate} throw {@link NotPossibleHereException}. Thread-safe.
  */
 public final class JvmProcess implements AutoCloseable {
 
@@ -36,6 +39,11 @@ public final class JvmProcess implements AutoCloseable {
 
     /** A killed JVM leaves its file of counters behind, and JVMs that start together warn when they meet at such files. */
     private static final String NO_COUNTER_FILE = "-XX:+PerfDisableSharedMem";
+
+    /** On Windows a JVM would print in the system's code page. Java 19 has renamed these properties. */
+    private static final List<String> PRINT_UTF_8 = Stream.of("sun.stdout", "sun.stderr", "stdout", "stderr")
+            .map(stream -> "-D" + stream + ".encoding=UTF-8")
+            .toList();
 
     private final Process process;
     private final String name;
@@ -104,6 +112,7 @@ public final class JvmProcess implements AutoCloseable {
 
     /** Sends SIGTERM, so that the shutdown hooks run. Does not wait. */
     public void terminate() {
+        Platform.requireSignals("lets a JVM run its shutdown hooks");
         process.toHandle().destroy();
     }
 
@@ -127,7 +136,7 @@ public final class JvmProcess implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        TempFolder.delete(folder);
+        TempFolder.discard(folder);
     }
 
     /** The main class and the process id. */
@@ -204,21 +213,35 @@ public final class JvmProcess implements AutoCloseable {
             }
         }
 
-        /** The class path goes through a file, since it may be longer than a command line may be. */
+        /**
+         * The class path goes through a file, since it may be longer than a command line may be. On Windows all arguments do, because its
+         * command line would lose their quotes and expand their stars.
+         */
         private List<String> command(Path folder) throws IOException {
             Path file = folder.resolve("arguments");
-            Files.writeString(file, "-cp\n" + quoted(classPath) + "\n");
             String java = ProcessHandle.current().info().command().orElseThrow();
-            List<String> command = new ArrayList<>(List.of(java, "@" + file, NO_COUNTER_FILE));
-            command.addAll(WARNINGS_TO_STDERR);
-            command.addAll(jvmOptions);
-            command.add(mainClass);
-            command.addAll(arguments);
+            List<String> inFile = new ArrayList<>(List.of("-cp", classPath));
+            List<String> command = new ArrayList<>(List.of(java, "@" + file));
+            (Platform.IS_WINDOWS ? inFile : command).addAll(afterClassPath());
+            String text = inFile.stream().map(Builder::quoted).collect(Collectors.joining("\n", "", "\n"));
+            // The launcher of Windows reads the file in the system's code page.
+            Files.write(file, text.getBytes(Platform.IS_WINDOWS ? System.getProperty("native.encoding") : "UTF-8"));
             return command;
         }
 
+        private List<String> afterClassPath() {
+            List<String> words = new ArrayList<>(List.of(NO_COUNTER_FILE));
+            words.addAll(WARNINGS_TO_STDERR);
+            words.addAll(Platform.IS_WINDOWS ? PRINT_UTF_8 : List.of());
+            words.addAll(jvmOptions);
+            words.add(mainClass);
+            words.addAll(arguments);
+            return words;
+        }
+
         private static String quoted(String text) {
-            return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+            String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
+            return '"' + escaped.replace("\n", "\\n").replace("\r", "\\r") + '"';
         }
     }
 }

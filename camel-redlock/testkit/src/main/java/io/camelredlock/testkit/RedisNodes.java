@@ -6,7 +6,9 @@ import io.camelredlock.testkit.internal.replication.FreshNodes;
 import io.camelredlock.testkit.internal.replication.KnownEmpty;
 import io.camelredlock.testkit.internal.replication.SentinelShards;
 import io.camelredlock.testkit.internal.replication.Shards;
+import io.camelredlock.testkit.internal.server.RedisBinary;
 import io.camelredlock.testkit.internal.server.ServerSettings;
+import io.camelredlock.testkit.internal.server.WindowsPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -250,6 +252,9 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
             if (proxied && layout != Layout.INDEPENDENT) {
                 throw new IllegalStateException(
                         "proxied: Sentinels and clusters name their masters directly; use Replication.isolate");
+            }
+            if (layout != Layout.INDEPENDENT && RedisBinary.isWindowsPort()) {
+                throw WindowsPort.onlyIndependent();
             }
             List<RedisNode> started = new ArrayList<>();
             Shards shards = shards(settings -> launch(RedisBackend.EMBEDDED, settings, marker, started));

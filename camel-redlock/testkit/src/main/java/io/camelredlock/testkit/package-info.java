@@ -24,6 +24,9 @@
  *
  * <p>{@link io.camelredlock.testkit.LeaderChangeDrill} rehearses changes of leader on a route of your application.
  *
+ * <p>On Windows the embedded servers are Redis 5.0. Freezing, Sentinel, Cluster, TLS, replicas and persistence throw
+ * {@link io.camelredlock.testkit.NotPossibleHereException} there.
+ *
  * <p>System properties: {@code redis.backend} = {@code embedded} (default), {@code containers} or {@code given};
  * {@code redis.nodes} = {@code host:port,host:port} uses these nodes (they must be empty and will be emptied);
  * {@code redis.image} names the image of the containers, {@code redis.binary} another program of the embedded servers,

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.options;
 
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
+import io.camelredlock.jedis.WireProtocol;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Objects;
@@ -42,21 +43,50 @@ public final class EmbeddedRedis {
     /** Starts the server and returns the options that lead to it. */
     public JedisOptions start() {
         JedisOptions wanted = options.build();
+        String further = "";
         try {
             server = (Closeable) serverType
                     .getConstructor(String.class, int.class, String.class, String.class)
                     .newInstance(wanted.keyPrefix(), wanted.database(), wanted.username(), wanted.password());
+            if (isWindowsPort(server)) {
+                further = fitToRedis5(wanted);
+            }
         } catch (ReflectiveOperationException failed) {
+            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
             throw new IllegalStateException(
-                    "nodes=embedded could not start its Redis, which needs Linux or macOS; set nodes to a running Redis",
-                    Objects.requireNonNullElse(failed.getCause(), failed));
+                    "nodes=embedded could not start its Redis: " + cause.getMessage()
+                            + ". You can also set nodes to a running Redis",
+                    cause);
         }
         String address = server.toString();
         LOG.warn(
                 "nodes=embedded started a Redis for this application alone. It coordinates nothing beyond this process,"
-                        + " so do not use it in production. While this instance runs, a second one on this machine can join with nodes={}",
-                address);
+                        + " so do not use it in production. While this instance runs, a second one on this machine can join with nodes={}{}",
+                address,
+                further);
         return options.nodes(address).build();
+    }
+
+    private boolean isWindowsPort(Closeable started) throws ReflectiveOperationException {
+        try {
+            return (Boolean) serverType.getMethod("isWindowsPort").invoke(started);
+        } catch (NoSuchMethodException olderKit) {
+            return false;
+        }
+    }
+
+    /** Redis 5 knows neither RESP3 nor user names. Returns the options that a second instance must change too. */
+    private String fitToRedis5(JedisOptions wanted) {
+        String changed = "";
+        if (wanted.protocol() != WireProtocol.RESP2) {
+            options.protocol(WireProtocol.RESP2);
+            changed += " and protocol=RESP2";
+        }
+        if (!wanted.username().isEmpty()) {
+            options.passwordOptional(true);
+            changed += " and passwordOptional=true";
+        }
+        return changed;
     }
 
     public void stop() {

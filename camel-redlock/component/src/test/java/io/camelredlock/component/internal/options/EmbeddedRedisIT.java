@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.options;
 
 import static io.camelredlock.component.fixture.DeadNodes.dead;
+import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.camel.CamelContext;
@@ -24,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("reads the log")
 @Tag("camel-contract")
@@ -58,6 +63,25 @@ final class EmbeddedRedisIT {
         assertThat(lease.isValid()).isTrue();
         lease.release();
         assertThat(acquire(second).fencingToken()).isGreaterThan(lease.fencingToken());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "app"})
+    void acceptsAnyLoginAndProtocolAndLogsWhatASecondInstanceMustChange(String username) throws Exception {
+        Map<String, Object> options =
+                new HashMap<>(Map.of("database", 20, "username", username, "password", "sesame", "protocol", "RESP3"));
+        Redlock first = member("embedded", options);
+        assertThat(acquire(first).isValid()).isTrue();
+        String address = first.nodes().get(0).name();
+
+        String changes = "";
+        if (OS.WINDOWS.isCurrentOs()) {
+            changes = " and protocol=RESP2" + (username.isEmpty() ? "" : " and passwordOptional=true");
+            options.putAll(Map.of("protocol", "RESP2", "passwordOptional", !username.isEmpty()));
+        }
+        assertThat(log.text()).contains("join with nodes=" + address + changes + System.lineSeparator());
+        Redlock second = member(address, options);
+        assertThat(second.acquire(second.request("other").timeout(PATIENCE))).isPresent();
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.camelredlock.testkit.internal.application;
 import io.camelredlock.testkit.RedisBackend;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.internal.replication.KnownEmpty;
+import io.camelredlock.testkit.internal.server.RedisBinary;
 import java.io.Closeable;
 import java.util.List;
 import redis.clients.jedis.Jedis;
@@ -27,12 +28,25 @@ public final class ApplicationRedis implements Closeable {
             redis.select(database);
             KnownEmpty.marker(List.of(keyPrefix)).accept(redis);
             if (!password.isEmpty()) {
-                redis.aclSetUser(username.isEmpty() ? "default" : username, "on", ">" + password, "~*", "&*", "+@all");
+                admit(redis, username, password);
             }
         } catch (RuntimeException failed) {
             nodes.close();
             throw failed;
         }
+    }
+
+    private void admit(Jedis redis, String username, String password) {
+        if (!isWindowsPort()) {
+            redis.aclSetUser(username.isEmpty() ? "default" : username, "on", ">" + password, "~*", "&*", "+@all");
+        } else if (username.isEmpty()) {
+            redis.configSet("requirepass", password);
+        }
+    }
+
+    /** Whether the server is the bundled Redis 5. That knows neither RESP3 nor users, so it asks a client with a user name for no login. */
+    public boolean isWindowsPort() {
+        return RedisBinary.isWindowsPort();
     }
 
     @Override

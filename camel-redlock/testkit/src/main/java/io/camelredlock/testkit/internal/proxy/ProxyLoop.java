@@ -6,7 +6,6 @@ import io.camelredlock.testkit.internal.server.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectionKey;
@@ -225,7 +224,7 @@ public final class ProxyLoop implements Runnable {
 
     private static ServerSocketChannel listen(Selector selector, int port) throws IOException {
         ServerSocketChannel channel = ServerSocketChannel.open();
-        channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        channel.bind(Ports.onLoopback(port));
         channel.configureBlocking(false);
         channel.register(selector, SelectionKey.OP_ACCEPT);
         return channel;

@@ -4,6 +4,7 @@ package io.camelredlock.testkit.internal.server;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,12 +17,15 @@ public final class EmbeddedServer implements Server {
 
     private static final String READY = "Ready to accept connections";
     private static final String SENTINEL_READY = "+monitor master";
+    private static final List<String> PASSING_FAILURES =
+            List.of("Failed listening on port", "Could not create server TCP listening socket", "Text file busy");
     private static final long START_SECONDS = 30;
     private static final int TRIES = 50;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Path binary;
+    private final boolean isWindowsPort = RedisBinary.isWindowsPort();
     private final boolean debugCommands;
     private final Path folder = ProcessGuard.instance().newFolder("redis");
     private final Path log = folder.resolve("server.log");
@@ -38,7 +42,7 @@ public final class EmbeddedServer implements Server {
 
     public static List<EmbeddedServer> startAll(List<ServerSettings> settings) {
         Path binary = RedisBinary.path();
-        boolean debugCommands = !RedisBinary.isVersion6(); // This may start a process, so the servers share it.
+        boolean debugCommands = !RedisBinary.isBefore7(); // This may start a process, so the servers share it.
         return Server.startAll(
                 settings, one -> new EmbeddedServer(binary, debugCommands, one), EmbeddedServer::awaitFirstStart);
     }
@@ -95,7 +99,8 @@ public final class EmbeddedServer implements Server {
     @Override
     public String log() {
         try {
-            return Files.exists(log) ? Files.readString(log) : "";
+            // Windows words its errors in the user's language and code page, which readString would refuse.
+            return Files.exists(log) ? new String(Files.readAllBytes(log), StandardCharsets.UTF_8) : "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,7 +109,7 @@ public final class EmbeddedServer implements Server {
     @Override
     public void close() {
         kill();
-        TempFolder.delete(folder);
+        TempFolder.discard(folder);
     }
 
     private void awaitFirstStart() {
@@ -116,30 +121,45 @@ public final class EmbeddedServer implements Server {
     }
 
     private Process launch() {
-        List<String> command = new ArrayList<>(List.of(binary.toString(), "--port", Integer.toString(port)));
-        command.addAll(List.of("--bind", host(), "--dir", data().toString()));
-        if (debugCommands) {
-            command.addAll(List.of("--enable-debug-command", "local"));
-        }
-        command.addAll(settings.commandLine());
         try {
             Files.createDirectories(data());
-            if (settings.sentinelFile() != null) {
-                Path file = data().resolve("sentinel.conf");
-                if (!Files.exists(file)) {
-                    Files.writeString(file, settings.sentinelFile().get());
-                }
-                command.add(1, file.toString());
-                command.add("--sentinel");
-            }
             return ProcessGuard.instance()
-                    .start(new ProcessBuilder(command)
+                    .start((isWindowsPort ? windowsPort() : redis())
                             .redirectErrorStream(true)
-                            .redirectInput(Path.of("/dev/null").toFile())
+                            .redirectInput(ProcessBuilder.Redirect.DISCARD.file())
                             .redirectOutput(log.toFile()));
         } catch (IOException e) {
             throw new UncheckedIOException("could not start " + binary, e);
         }
+    }
+
+    private ProcessBuilder redis() throws IOException {
+        List<String> command = listening(binary);
+        command.addAll(List.of("--dir", data().toString()));
+        if (debugCommands) {
+            command.addAll(List.of("--enable-debug-command", "local"));
+        }
+        command.addAll(settings.commandLine());
+        if (settings.sentinelFile() != null) {
+            Path file = data().resolve("sentinel.conf");
+            if (!Files.exists(file)) {
+                Files.writeString(file, settings.sentinelFile().get());
+            }
+            command.add(1, file.toString());
+            command.add("--sentinel");
+        }
+        return new ProcessBuilder(command);
+    }
+
+    /** Checks the program's hash at each start. The port writes no data, so it gets no {@code --dir}, which it might misread. */
+    private ProcessBuilder windowsPort() {
+        List<String> command = listening(RedisBinary.path());
+        command.addAll(WindowsPort.commandLine(settings));
+        return new ProcessBuilder(command).directory(folder.toFile());
+    }
+
+    private List<String> listening(Path program) {
+        return new ArrayList<>(List.of(program.toString(), "--port", Integer.toString(port), "--bind", host()));
     }
 
     private Path data() {
@@ -162,7 +182,7 @@ public final class EmbeddedServer implements Server {
 
     /** The port was taken a moment before, or the program's file was still held open by another child of this JVM. */
     private boolean isWorthAnotherTry() {
-        return !process.isAlive() && (log().contains("Failed listening on port") || log().contains("Text file busy"));
+        return !process.isAlive() && PASSING_FAILURES.stream().anyMatch(log()::contains);
     }
 
     private void failUnlessReady() {

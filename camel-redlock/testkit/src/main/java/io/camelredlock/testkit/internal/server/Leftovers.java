@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Removes the processes and folders of JVMs that were killed together with their guard. */
+/** Removes the processes and folders of JVMs that were killed together with their guard, and on Windows the folders of all JVMs that have ended. */
 final class Leftovers {
 
     /** Process start times and file times are accurate to about a second. */
@@ -42,11 +42,18 @@ final class Leftovers {
                 FileLock lock = channel.tryLock()) {
             if (lock != null) {
                 killProcesses(folder);
-                TempFolder.delete(folder);
-                Files.deleteIfExists(lockFile);
+                TempFolder.discard(folder);
+                if (Files.notExists(folder)) { // else the next JVM needs the lock to try again
+                    Files.deleteIfExists(lockFile);
+                }
             }
         } catch (NoSuchFileException | OverlappingFileLockException inUse) {
             // Its guard is removing the folder, or it belongs to this JVM.
+        } catch (IOException held) {
+            // Windows refuses to open a file that another JVM is removing.
+            if (!Platform.IS_WINDOWS) {
+                throw held;
+            }
         }
     }
 

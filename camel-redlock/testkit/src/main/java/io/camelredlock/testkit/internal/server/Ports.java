@@ -2,7 +2,7 @@
 package io.camelredlock.testkit.internal.server;
 
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -44,9 +44,15 @@ public final class Ports {
                 "no free port found between " + LOWEST + " and " + (LOWEST + BLOCKS * BLOCK_SIZE));
     }
 
+    /** Returns the address that the kit announces for this port. */
+    @SuppressWarnings("AddressSelection") // The JVM's own loopback address may be that of IPv6.
+    public static InetSocketAddress onLoopback(int port) {
+        return new InetSocketAddress(Server.LOOPBACK, port);
+    }
+
     private static Optional<ServerSocket> bind(int port) {
         try {
-            return Optional.of(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+            return Optional.of(new ServerSocket(port, 1, onLoopback(port).getAddress()));
         } catch (IOException taken) {
             return Optional.empty();
         }

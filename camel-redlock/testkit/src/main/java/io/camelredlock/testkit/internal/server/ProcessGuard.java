@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * program, and exits if the folder is gone, so no program ever runs unrecorded. Should the
  * shell be killed as well, the next JVM finds the folder without an owner ({@link Leftovers}). A shutdown hook would not do: it
  * does not run on SIGKILL.
+ *
+ * <p>Windows has no such shell. There each process gets a {@link WindowsWatcher}, and the next JVM removes the folder.
  */
 public final class ProcessGuard {
 
@@ -41,18 +43,30 @@ public final class ProcessGuard {
 
     private final Path folder;
     private final FileLock owner;
-    private final Process guard;
+    private final @Nullable Process guard;
     private final AtomicInteger count = new AtomicInteger();
 
     private ProcessGuard() throws IOException {
-        Path running = Files.createDirectories(TempFolder.folder().resolve("running"));
+        Path running = TempFolder.prepare(ProcessGuard::running);
         Leftovers.clear(running);
         folder = running.resolve(UUID.randomUUID().toString());
         // The lock comes first, so that no other JVM takes the folder for a leftover.
         owner = FileChannel.open(Leftovers.lockOf(folder), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                 .lock();
         Files.createDirectory(folder);
-        guard = new ProcessBuilder("/bin/sh", "-c", GUARD, folder.toString())
+        guard = Platform.IS_WINDOWS ? null : startShell(folder);
+    }
+
+    private static Path running(Path parent) throws IOException {
+        Path running = Files.createDirectories(parent.resolve("running"));
+        if (!Files.isWritable(running)) {
+            throw new IOException("it cannot be written");
+        }
+        return running;
+    }
+
+    private static Process startShell(Path folder) throws IOException {
+        return new ProcessBuilder("/bin/sh", "-c", GUARD, folder.toString())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -80,15 +94,32 @@ public final class ProcessGuard {
     /** Starts the builder's command as a process that ends with this JVM. */
     @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the deletion of the file.
     public Process start(ProcessBuilder builder) throws IOException {
-        if (!guard.isAlive() || !owner.isValid()) {
+        if ((guard != null && !guard.isAlive()) || !owner.isValid()) {
             throw new IOException("the guard of this JVM's child processes was killed; start a new JVM");
         }
         Path file = folder.resolve(count.incrementAndGet() + ".pid");
-        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", BECOME, file.toString()));
-        command.addAll(builder.command());
-        Process process = builder.command(command).start();
+        Process process = guard == null ? startWatched(builder, file) : startRecorded(builder, file);
         // Forget the id before the system reuses it.
         process.onExit().thenRun(() -> file.toFile().delete());
         return process;
+    }
+
+    private static Process startRecorded(ProcessBuilder builder, Path file) throws IOException {
+        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", BECOME, file.toString()));
+        command.addAll(builder.command());
+        return builder.command(command).start();
+    }
+
+    private static Process startWatched(ProcessBuilder builder, Path file) throws IOException {
+        Process process = builder.start();
+        try {
+            String program = process.info().command().orElse(builder.command().get(0));
+            Files.write(file, List.of(Long.toString(process.pid()), program));
+            WindowsWatcher.watch(process, Path.of(program));
+            return process;
+        } catch (IOException unguarded) {
+            process.destroyForcibly();
+            throw unguarded;
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.camelredlock.testkit.internal.server;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,28 +30,32 @@ public final class RedisBinary {
             return Path.of(given);
         }
         String name = name(System.getProperty("os.name"), System.getProperty("os.arch"));
-        try {
-            Path binary = TempFolder.folder().resolve(name);
-            if (!Files.isExecutable(binary)) {
-                extract(name, binary);
+        return TempFolder.prepare(folder -> {
+            Path binary = folder.resolve(name);
+            if (!isReady(binary)) {
+                extract(binary);
             }
             return binary;
-        } catch (IOException e) {
-            throw new UncheckedIOException("could not take " + name + " out of its jar", e);
-        }
+        });
     }
 
-    /** Whether the program is Redis 6, which lacks some options. */
-    public static boolean isVersion6() {
-        return System.getProperty(GIVEN) != null && isVersion6(path());
+    /** Whether embedded servers run the bundled {@link WindowsPort}. */
+    public static boolean isWindowsPort() {
+        return Platform.IS_WINDOWS && System.getProperty(GIVEN) == null;
     }
 
-    public static boolean isVersion6(Path binary) {
+    /** Whether the program is older than Redis 7, and so lacks some options. */
+    static boolean isBefore7() {
+        return System.getProperty(GIVEN) == null ? isWindowsPort() : isBefore7(path());
+    }
+
+    static boolean isBefore7(Path binary) {
         try {
             Process asked = new ProcessBuilder(binary.toString(), "--version")
                     .redirectErrorStream(true)
                     .start();
-            return new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains(" v=6.");
+            String version = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return version.contains(" v=6.") || version.contains(" v=5.");
         } catch (IOException e) {
             throw new UncheckedIOException("could not run " + binary, e);
         }
@@ -58,6 +63,9 @@ public final class RedisBinary {
 
     static String name(String os, String arch) {
         String system = os.toLowerCase(Locale.ROOT);
+        if (system.startsWith("windows")) {
+            return WindowsPort.FILE;
+        }
         boolean mac = system.startsWith("mac");
         boolean arm = arch.equals("aarch64") || arch.equals("arm64");
         if (!mac && !system.startsWith("linux")) {
@@ -67,17 +75,52 @@ public final class RedisBinary {
         return "redis-server-" + VERSION + (mac ? "-darwin-" : "-linux-") + (arm ? "arm64" : "amd64");
     }
 
-    private static void extract(String name, Path binary) throws IOException {
+    private static boolean isReady(Path binary) throws IOException {
+        return Platform.IS_WINDOWS ? WindowsPort.isIntact(binary) : Files.isExecutable(binary);
+    }
+
+    private static void extract(Path binary) throws IOException {
+        String name = binary.getFileName().toString();
         Path unfinished = Files.createTempFile(binary.getParent(), name, ".new");
-        try (InputStream in = RedisBinary.class.getResourceAsStream("/" + name)) {
-            if (in == null) {
-                throw new IOException("no " + name + " on the class path; add org.signal:embedded-redis");
+        try {
+            if (!Platform.IS_WINDOWS) {
+                Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString("rwx------"));
             }
-            Files.copy(in, unfinished, StandardCopyOption.REPLACE_EXISTING);
-            Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString("rwx------"));
-            Files.move(unfinished, binary, StandardCopyOption.ATOMIC_MOVE);
+            if (!Files.isExecutable(unfinished)) {
+                throw new IOException("it lets no program run, as with the mount option noexec");
+            }
+            copy(name, unfinished);
+            if (!isReady(unfinished)) {
+                throw new IOException(name + " has changed on its way out of the jar");
+            }
+            moveUnlessReady(unfinished, binary);
         } finally {
-            Files.deleteIfExists(unfinished);
+            TempFolder.discard(unfinished);
+        }
+    }
+
+    /** Windows cannot replace the copy that another JVM has just extracted and started. */
+    private static void moveUnlessReady(Path unfinished, Path binary) throws IOException {
+        try {
+            Files.move(unfinished, binary, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException inUse) {
+            if (!isReady(binary)) {
+                throw inUse;
+            }
+        }
+    }
+
+    /** Writes into the file, so that it keeps its permissions. */
+    private static void copy(String name, Path file) throws IOException {
+        try (InputStream in =
+                        RedisBinary.class.getResourceAsStream(Platform.IS_WINDOWS ? WindowsPort.RESOURCE : "/" + name);
+                OutputStream out = Files.newOutputStream(file)) {
+            if (in == null) {
+                String fix = Platform.IS_WINDOWS ? "build redlock-testkit with Maven" : "add org.signal:embedded-redis";
+                String message = "no " + name + " on the class path; " + fix;
+                throw new UncheckedIOException(message, new IOException(message)); // Another folder would not help.
+            }
+            in.transferTo(out);
         }
     }
 }

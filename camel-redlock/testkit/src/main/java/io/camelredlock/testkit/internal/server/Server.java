@@ -9,6 +9,9 @@ import java.util.function.Function;
 /** One redis-server as its backend sees it. A backend that cannot do something throws {@link io.camelredlock.testkit.NotPossibleHereException}. */
 public interface Server extends AutoCloseable {
 
+    /** The address that the kit announces, and so must bind. */
+    String LOOPBACK = "127.0.0.1";
+
     /** Launches all servers, then waits for each. If one fails, it closes them all. */
     static <S extends Server> List<S> startAll(
             List<ServerSettings> settings, Function<ServerSettings, S> launch, Consumer<S> awaitStart) {
@@ -24,7 +27,7 @@ public interface Server extends AutoCloseable {
     }
 
     default String host() {
-        return "127.0.0.1";
+        return LOOPBACK;
     }
 
     int port();

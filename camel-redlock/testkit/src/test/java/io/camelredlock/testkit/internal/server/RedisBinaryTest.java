@@ -33,7 +33,7 @@ class RedisBinaryTest {
     @Test
     void elsewhereTheMessageSaysWhatToDo() {
         assertThatExceptionOfType(NotPossibleHereException.class)
-                .isThrownBy(() -> RedisBinary.name("Windows 11", "amd64"))
+                .isThrownBy(() -> RedisBinary.name("FreeBSD", "amd64"))
                 .withMessageContaining("-Dredis.nodes=");
     }
 
@@ -56,6 +56,6 @@ class RedisBinaryTest {
         Path binary = Files.writeString(folder.resolve("redis-server"), "#!/bin/sh\necho '" + version + "'\n");
         Files.setPosixFilePermissions(binary, PosixFilePermissions.fromString("rwx------"));
 
-        assertThat(RedisBinary.isVersion6(binary)).isNotEqualTo(asked);
+        assertThat(RedisBinary.isBefore7(binary)).isNotEqualTo(asked);
     }
 }
