@@ -80,3 +80,32 @@ jobs:
         with:
           name: test-reports-${{ matrix.run }}
           path: "**/target/**/*-reports"
+
+  # The stage "windows" runs the same tests under wine.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Install the jars, as the README says
+        run: .\mvnw.cmd --batch-mode -Dfast -Prun -pl "camel-redlock/bom,camel-redlock/starter,camel-redlock/testkit" -am install
+      - name: Run the tests of the first pages
+        run: .\mvnw.cmd --batch-mode -f .ci/applications/first-steps/pom.xml test
+      - name: Run the line "windows" of .ci/selections
+        shell: bash
+        run: |
+          classes=$(tr -d ' ' <.ci/selections | sed -n 's/^windows;.*;//p')
+          ./mvnw --batch-mode -Dfast -pl camel-redlock/component -am -Dtest=none -Dit.test="$classes" verify
+      - name: Keep the test reports
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-windows
+          path: "**/target/**/*-reports"
