@@ -23,7 +23,7 @@ public class Quickstart extends RouteBuilder {
         System.out.println(
                 nodes != null
                         ? "Press Enter in the first terminal, and this member takes over."
-                        : "Start a second member with -Dnodes=" + cluster.getNodes() + " and press Enter here.");
+                        : "Start a second member with \"-Dnodes=" + cluster.getNodes() + "\" and press Enter here.");
         if (System.in.read() >= 0) {
             main.stop();
             System.out.println("This member has stopped its routes, so another member takes over.");
