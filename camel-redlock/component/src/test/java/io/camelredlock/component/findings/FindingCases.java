@@ -111,6 +111,7 @@ public final class FindingCases {
         FURTHER_CONSUMERS.lines().forEach(line -> addConsumer(line, true));
         addHandlers();
         addPollsAndSplits();
+        addPolledFilesAndParts();
         addSubscribers();
         addLocks();
         addLocksThatStayHeld();
@@ -151,10 +152,12 @@ public final class FindingCases {
         add("dead-letter-takes-item", "onException(" + OURS + ").handled(false)", (r, isCured) -> {
             r.errorHandler(r.deadLetterChannel("log:dead"));
             passOursOnIf(isCured, r);
+            led(r, "a", FOLDER);
         });
         add("on-exception-takes-item", "onException(" + OURS + ").handled(false)", (r, isCured) -> {
             r.onException(Exception.class).handled(true).log("failed");
             passOursOnIf(isCured, r);
+            led(r, "a", FOLDER);
         });
         add("on-exception-takes-item", OURS, FindingCases::addHandlerInYaml);
         add("do-catch-takes-item", "doCatch(" + OURS + ").rollback()", (r, isCured) -> {
@@ -182,7 +185,6 @@ public final class FindingCases {
                     .handled(false)
                     .log("comes again");
         }
-        led(r, "a", FOLDER);
     }
 
     private void addPollsAndSplits() {
@@ -199,6 +201,33 @@ public final class FindingCases {
             (isCured ? clause.continued(true) : clause.handled(true)).to("log:rejected");
             led(r, "a", FOLDER).split(r.body()).stopOnException().to("log:part");
         });
+    }
+
+    private void addPolledFilesAndParts() {
+        add("poll-handler-takes-file", "take only the exceptions of bad input", (r, isCured) -> {
+            r.onException(isCured ? NumberFormatException.class : Exception.class).handled(true).log("failed");
+            led(r, "a", "timer:a").pollEnrich(FOLDER).split(r.body()).log("part");
+        });
+        add("poll-handler-takes-file", "onException(" + OURS + ").handled(false)", (r, isCured) -> {
+            r.errorHandler(r.deadLetterChannel("log:dead"));
+            passOursOnIf(isCured, r);
+            r.from("timer:a").to(TICK).poll(FOLDER).log("works");
+        });
+        add(
+                "strategy-hides-parts",
+                "stopOnException()",
+                (r, isCured) -> underPolicy(r, "a", FOLDER)
+                        .split(r.body(), AggregationStrategies.groupedBody())
+                        .stopOnException(String.valueOf(isCured))
+                        .to(LOCK));
+        add(
+                "parallel-split-piles-up",
+                "synchronous=true",
+                (r, isCured) -> r.from(FOLDER).split(r.body()).streaming().parallelProcessing().to(LOCK + "?synchronous=" + isCured));
+        add(
+                "parallel-split-piles-up",
+                "remove the split's parallelProcessing",
+                (r, isCured) -> r.from(FOLDER).split(r.body()).streaming().parallelProcessing(!isCured).to(LOCK));
     }
 
     private void addSubscribers() {
@@ -429,6 +458,10 @@ public final class FindingCases {
                             "org.quartz.jobStore.class",
                             ClusteredStore.class.getName())));
             (isCured ? r.from(CRON).to(TICK) : led(r, "a", CRON)).log("works");
+        });
+        add("shared-job-name", "a name of its own. Stop all members first", (r, isCured) -> {
+            r.from(CRON).to(TICK);
+            r.from("timer:b").to(isCured ? TICK.replace("report", "stock") : TICK);
         });
         add("job-label-is-namespace", "another label", (r, isCured) -> {
             led(r, "a", "timer:a");

@@ -18,7 +18,10 @@ final class Checks {
             released("RouteOutlines", RouteOutlines.UNREADABLE, StartWarnings::of),
             released("PooledExchangesWarning", RouteOutlines.UNREADABLE, PooledExchangesWarning::of),
             Check.of(MistypedLockNames.class, MistypedLockNames::of),
-            Check.of(PolledFolders.class, PolledFolders::of));
+            Check.of(PolledFolders.class, PolledFolders::of),
+            Check.of(HiddenParts.class, HiddenParts::of),
+            Check.of(ParallelSplits.class, ParallelSplits::of),
+            Check.of(SharedJobNames.class, SharedJobNames::of));
 
     /** These see only routes that stop with a leadership, in a context that has a Redlock cluster service. */
     static final List<Check> OF_CLUSTERED_ROUTES = List.of(

@@ -8,7 +8,6 @@ import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepSearch;
-import io.camelredlock.component.internal.outline.StepUris;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,6 @@ final class ClusteredRouteWarnings {
 
     private static final boolean HAS_QUARTZ = OptionalLibraries.has("org.apache.camel.component.quartz.QuartzEndpoint");
     private static final String TICK_STEP = "begin the route with a step to redlock:NAME?operation=oncePerTick";
-    private static final StepSearch TICKS = StepSearch.beforeDeadLetters(
-            step -> step.targets.stream().anyMatch(target -> StepUris.isTick(step.context(), target)));
 
     private ClusteredRouteWarnings() {}
 
@@ -63,7 +60,7 @@ final class ClusteredRouteWarnings {
         boolean isMaster = RouteNamespaces.isMaster(route);
         if ((isMaster && !Boolean.FALSE.equals(EndpointInspector.option(route.getEndpoint(), "deleteJob")))
                 || !Quartz.makesUpTicks(route)
-                || TICKS.findsFrom(outline.root())) {
+                || StepSearch.TICKS.findsFrom(outline.root())) {
             return Optional.empty();
         }
         return Optional.of(new Risk(

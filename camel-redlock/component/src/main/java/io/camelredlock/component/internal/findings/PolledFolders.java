@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.outline.FindingId;
-import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepSearch;
@@ -11,17 +10,10 @@ import io.camelredlock.component.internal.outline.StepUris;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.apache.camel.processor.PollEnricher;
-import org.apache.camel.support.EndpointHelper;
 
-/**
- * Finds a {@code pollEnrich} or {@code poll} that parks the good file of a job or a clustered route. It reads the text of the URI,
- * because Camel may create the endpoint only for an exchange.
- */
+/** Finds a {@code pollEnrich} or {@code poll} that parks the good file of a job or a clustered route. */
 final class PolledFolders {
 
-    private static final StepSearch TICKS = StepSearch.beforeDeadLetters(
-            step -> step.targets.stream().anyMatch(target -> StepUris.isTick(step.context(), target)));
     private static final StepSearch MOVE_FAILED = pollsWith("move-?failed");
     private static final StepSearch PRE_MOVE = pollsWith("pre-?move");
 
@@ -29,7 +21,7 @@ final class PolledFolders {
 
     static List<Risk> of(RouteOutline outline) {
         List<Risk> risks = new ArrayList<>();
-        if (RouteNamespaces.stopsWithLeadership(outline.route()) || TICKS.findsFrom(outline.root())) {
+        if (RouteNamespaces.stopsWithLeadership(outline.route()) || StepSearch.TICKS.findsFrom(outline.root())) {
             if (MOVE_FAILED.findsFrom(outline.root())) {
                 risks.add(riskOf(FindingId.POLL_MOVE_FAILED, "moveFailed"));
             }
@@ -53,15 +45,7 @@ final class PolledFolders {
 
     private static StepSearch pollsWith(String name) {
         Pattern option = Pattern.compile("(?i)[?&]" + name + "=");
-        return StepSearch.beforeDeadLetters(step -> step.processor instanceof PollEnricher poll
-                && option.matcher(resolved(String.valueOf(poll.getUri()), step)).find());
-    }
-
-    private static String resolved(String uri, OutlineStep step) {
-        try {
-            return String.valueOf(EndpointHelper.resolveEndpointUriPropertyPlaceholders(step.context(), uri));
-        } catch (RuntimeException computed) {
-            return uri;
-        }
+        return StepSearch.beforeDeadLetters(
+                step -> option.matcher(StepUris.polledBy(step)).find());
     }
 }

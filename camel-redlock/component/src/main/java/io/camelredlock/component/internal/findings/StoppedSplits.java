@@ -61,10 +61,8 @@ final class StoppedSplits {
         return StepSearch.of(StoppedSplits::hasHandlersOfRoute, step -> step.is("route") && wanted.test(step));
     }
 
-    /** A draft has no processors. Its calls must count too, or each route that a running context adds would outdate all searches. */
     private static boolean hasHandlersOfRoute(OutlineStep step) {
-        boolean runs = step.isOnMainPath() || (step.is("to") && step.definition.getDisabled() == null);
-        return runs && !step.isDeadLetterChannel() && !step.isDetached() && !step.is("doTry");
+        return step.isAwaited() && !step.is("doTry");
     }
 
     private static Stream<OutlineStep> splitsIn(OutlineStep route) {

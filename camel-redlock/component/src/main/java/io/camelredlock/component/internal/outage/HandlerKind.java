@@ -15,6 +15,10 @@ enum HandlerKind {
     private static final String OURS =
             "io.camelredlock.core.RedlockException.class, io.camelredlock.component.LeadershipLostException.class";
 
+    private static final String PRICE = "If the handler seems harmless, let it catch only the exceptions that it is meant for, and do"
+            + " not acknowledge this finding: even behind a wire tap, such a handler switches off the checks that keep an item"
+            + " whole after a lost lease, for the whole route";
+
     private final FindingId id;
 
     HandlerKind(FindingId id) {
@@ -28,23 +32,33 @@ enum HandlerKind {
      * @param type the class of exceptions by which the handler gets ours
      */
     Risk riskOf(OutlineStep owner, String type) {
-        String route = "route '" + ProcessorDefinitionHelper.getRouteId(owner.definition) + "'";
+        return new Risk(
+                id,
+                describe(owner, type) + ". If that handler takes one part, as in a split, the rest of the item can be lost too",
+                cureFor(owner) + ". " + PRICE);
+    }
+
+    String describe(OutlineStep owner, String type) {
         String handler =
                 switch (this) {
                     case DEAD_LETTER -> "dead letter channel";
                     case ON_EXCEPTION -> "onException for " + type;
                     case DO_CATCH -> "doCatch";
                 };
-        return new Risk(
-                id,
-                "its " + handler + " takes the item in " + route
-                        + ". If that handler takes one part, as in a split, the rest of the item can be lost too",
-                this == DO_CATCH
-                        ? "Put doCatch(" + OURS
-                                + ").rollback() before it. If a dead letter channel or an onException for Exception"
-                                + " surrounds the doTry, also add onException(org.apache.camel.RollbackExchangeException.class)"
-                                + ".handled(false) with a step, such as a log"
-                        : "Add onException(" + OURS + ").handled(false) with a step, such as a log, to " + route
-                                + ", and to each called route that has such a handler");
+        return "its " + handler + " takes the item in " + routeOf(owner);
+    }
+
+    /** Says how such a handler passes our exceptions on. */
+    String cureFor(OutlineStep owner) {
+        return this == DO_CATCH
+                ? "Put doCatch(" + OURS + ").rollback() before it. If a dead letter channel or an onException for Exception"
+                        + " surrounds the doTry, also add onException(org.apache.camel.RollbackExchangeException.class)"
+                        + ".handled(false) with a step, such as a log"
+                : "Add onException(" + OURS + ").handled(false) with a step, such as a log, to " + routeOf(owner)
+                        + ", and to each called route that has such a handler";
+    }
+
+    private static String routeOf(OutlineStep owner) {
+        return "route '" + ProcessorDefinitionHelper.getRouteId(owner.definition) + "'";
     }
 }

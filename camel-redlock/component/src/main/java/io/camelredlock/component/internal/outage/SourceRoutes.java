@@ -130,7 +130,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         Route route = outline.route();
         ConsumerProfile source = ConsumerTable.profileOf(route.getEndpoint());
         if (!source.has(Trait.CAN_WAIT) && source.losses().isEmpty()) {
-            return List.of();
+            return PolledFileHandlers.of(outline); // the handlers of other sources get the findings below
         }
         boolean isLed = RouteLeadership.governs(route);
         RouteOutageRisks outlook = RouteOutageRisks.of(outline, source, isLed);

@@ -75,6 +75,11 @@ final class SwallowingHandlers {
                 ConsumerTable.ignoresRollbackMark(outline.route().getEndpoint()));
     }
 
+    /** Adds all handlers with a rollback mark, for a file that a step has polled. */
+    List<Catcher> withMarks(OutlineStep route, Predicate<OutlineStep> counts) {
+        return find(route, counts, true);
+    }
+
     private List<Catcher> find(OutlineStep route, Predicate<OutlineStep> counts, boolean withMarks) {
         return owners.firstOfEach(route, counts).stream()
                 .flatMap(step -> ownedBy(step).stream())

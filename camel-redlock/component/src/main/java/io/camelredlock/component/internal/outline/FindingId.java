@@ -34,6 +34,8 @@ public enum FindingId {
     MQTT_NO_REDELIVERY,
     POLL_MOVE_FAILED,
     POLL_PRE_MOVE,
+    POLL_HANDLER_TAKES_FILE,
+    STRATEGY_HIDES_PARTS,
 
     // Locks
     WAIT_IN_TRANSACTION,
@@ -48,6 +50,8 @@ public enum FindingId {
     LITERAL_LOCK_NAME,
     OPTION_IN_LOCK_NAME,
     JOB_LABEL_IS_NAMESPACE,
+    SHARED_JOB_NAME,
+    PARALLEL_SPLIT_PILES_UP,
 
     // The idempotent repository
     REPOSITORY_REFUSED,

@@ -203,6 +203,15 @@ public final class OutlineStep {
                 && (processor != null || !is("to") || endpoints().findAny().isPresent());
     }
 
+    /**
+     * Whether an ordinary exchange passes this step, and waits for it. A draft has no processors. Its calls must count too, or each
+     * route that a running context adds would outdate all searches.
+     */
+    public boolean isAwaited() {
+        boolean runs = isOnMainPath() || (is("to") && definition.getDisabled() == null);
+        return runs && !isDeadLetterChannel() && !isDetached();
+    }
+
     public Stream<Endpoint> endpoints() {
         return targets.stream().flatMap(target -> Stream.ofNullable(target.endpoint()));
     }

@@ -16,17 +16,18 @@ import org.apache.camel.Route;
 import org.apache.camel.util.StringHelper;
 
 /**
- * An index of which routes send to which, by a call or through a queue, and of their namespaces. It spares a check the look at
- * every route. Thread-safe.
+ * An index of which routes send to which, by a call or through a queue, and of their namespaces and jobs. It spares a check the
+ * look at every route. Thread-safe.
  */
 public final class RouteLinks {
 
-    private record Ends(String source, List<String> targets, List<String> namespaces) {}
+    private record Ends(String source, List<String> targets, List<String> namespaces, List<StepUris.Job> jobs) {}
 
     private final Map<Route, Ends> byRoute = new HashMap<>();
     private final Map<String, Set<Route>> readers = new HashMap<>();
     private final Map<String, Set<Route>> senders = new HashMap<>();
     private final Map<String, Set<Route>> byNamespace = new HashMap<>();
+    private final Map<StepUris.Job, Set<Route>> byJob = new HashMap<>();
 
     RouteLinks() {}
 
@@ -41,7 +42,8 @@ public final class RouteLinks {
                 new Ends(
                         nameOf(new OutlineStep.Target(from.getEndpointUri(), from)),
                         targets,
-                        RouteNamespaces.namespacesOf(route).toList()));
+                        RouteNamespaces.namespacesOf(route).toList(),
+ root.nested().flatMap(StepUris::jobsOf).toList()));
     }
 
     private synchronized void add(Route route, Ends ends) {
@@ -49,9 +51,10 @@ public final class RouteLinks {
         add(readers, ends.source(), route);
         ends.targets().forEach(name -> add(senders, name, route));
         ends.namespaces().forEach(name -> add(byNamespace, name, route));
+        ends.jobs().forEach(job -> add(byJob, job, route));
     }
 
-    private static void add(Map<String, Set<Route>> index, String name, Route route) {
+    private static <K> void add(Map<K, Set<Route>> index, K name, Route route) {
         index.computeIfAbsent(name, first -> new LinkedHashSet<>()).add(route);
     }
 
@@ -61,16 +64,22 @@ public final class RouteLinks {
             remove(readers, ends.source(), route);
             ends.targets().forEach(name -> remove(senders, name, route));
             ends.namespaces().forEach(name -> remove(byNamespace, name, route));
+        ends.jobs().forEach(job -> remove(byJob, job, route));
         }
     }
 
-    private static void remove(Map<String, Set<Route>> index, String name, Route route) {
+    private static <K> void remove(Map<K, Set<Route>> index, K name, Route route) {
         index.computeIfPresent(name, (key, all) -> all.remove(route) && all.isEmpty() ? null : all);
     }
 
     /** Whether a route works under the namespace, even if a supervising controller has yet to start it. */
     public synchronized boolean hasNamespace(String name) {
         return byNamespace.containsKey(name);
+    }
+
+    /** Returns the routes that have a {@code oncePerTick} step of this job. */
+    public synchronized List<Route> routesWith(StepUris.Job job) {
+        return List.copyOf(byJob.getOrDefault(job, Set.of()));
     }
 
     /** Returns the routes that consume what a step sends to this target. */

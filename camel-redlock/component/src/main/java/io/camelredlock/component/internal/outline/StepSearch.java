@@ -24,6 +24,10 @@ import java.util.function.Predicate;
  */
 public record StepSearch(Predicate<OutlineStep> accepted, Function<OutlineStep, Collection<?>> labels) {
 
+    /** Finds a {@code oncePerTick} step, which makes the route a job. */
+    public static final StepSearch TICKS = beforeDeadLetters(
+            step -> step.targets.stream().anyMatch(target -> StepUris.isTick(step.context(), target)));
+
     /** Returns a search that gives all wanted steps the same label. */
     public static StepSearch of(Predicate<OutlineStep> accepted, Predicate<OutlineStep> wanted) {
         return new StepSearch(accepted, step -> wanted.test(step) ? List.of(true) : List.of());

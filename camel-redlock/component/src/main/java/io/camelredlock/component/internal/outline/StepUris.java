@@ -7,9 +7,13 @@ import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
 import org.apache.camel.component.kamelet.KameletEndpoint;
+import org.apache.camel.processor.PollEnricher;
+import org.apache.camel.support.EndpointHelper;
+import org.apache.camel.support.LanguageSupport;
 import org.apache.camel.util.StringHelper;
 import org.apache.camel.util.URISupport;
 import org.apache.camel.util.UnsafeUriCharactersEncoder;
@@ -17,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells what a step does with its target: call a route, or take a lock. */
 public final class StepUris {
+
+    /** The name of a job, and the scheme of its component. */
+    public record Job(String component, String name) {}
 
     private StepUris() {}
 
@@ -67,6 +74,28 @@ public final class StepUris {
 
     public static boolean isTick(CamelContext context, OutlineStep.Target target) {
         return isOurs(context, target) && operationOf(context, parsedOptionsOf(target)) == RedlockOperation.oncePerTick;
+    }
+
+    /** Returns the job of a {@code oncePerTick} step, unless the route computes its name. */
+    public static Stream<Job> jobsOf(OutlineStep step) {
+        return step.targets.stream()
+                .filter(target -> target.endpoint() instanceof FeatureMarkers.Step && isTick(step.context(), target))
+                .map(target -> nameOf(target).split(":", 2))
+                .filter(name -> !LanguageSupport.hasSimpleFunction(name[1]))
+                .map(name -> new Job(name[0], name[1]));
+    }
+
+    /** Returns the URI of a {@code pollEnrich} or {@code poll}, whose endpoint may not exist yet; empty for any other step. */
+    public static String polledBy(OutlineStep step) {
+        if (!(step.processor instanceof PollEnricher poll)) {
+            return "";
+        }
+        String uri = String.valueOf(poll.getUri());
+        try {
+            return String.valueOf(EndpointHelper.resolveEndpointUriPropertyPlaceholders(step.context(), uri));
+        } catch (RuntimeException computed) {
+            return uri;
+        }
     }
 
     /** Whether the step is a plain adopt, which fails if its string has been used or has expired. */

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.outline.StepSearch;
+import io.camelredlock.component.internal.outline.StepUris;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.camel.Route;
+import org.apache.camel.processor.SetHeaderProcessor;
+
+/** Finds a job whose name another scheduler uses in a {@code oncePerTick} step of its own, as after a route was copied. */
+final class SharedJobNames {
+
+    private static final StepSearch RENAMES = StepSearch.beforeDeadLetters(step ->
+            step.processor instanceof SetHeaderProcessor set
+                    && RedlockConstants.OVERRIDE_RESOURCE.equals(set.getHeaderName()));
+
+    private SharedJobNames() {}
+
+    static List<Risk> of(RouteOutline outline) {
+        if (!schedulesFixedNames(outline)) {
+            return List.of();
+        }
+        RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
+        List<OutlineStep> reached = outline.root().reach(StepSearch.TICKS::findsFrom);
+        List<Route> own =
+                reached.stream().flatMap(step -> outlines.routeOf(step).stream()).toList();
+        return reached.stream()
+                .flatMap(StepUris::jobsOf)
+                .distinct()
+                .flatMap(job -> rivalFor(job, own, outlines).map(rival -> riskOf(job, rival)).stream())
+                .toList();
+    }
+
+    /** A step in one of the scheduler's {@code own} routes is the same work, whoever else calls it. */
+    private static Optional<Route> rivalFor(StepUris.Job job, List<Route> own, RouteOutlines outlines) {
+        return outlines.links().routesWith(job).stream()
+                .filter(other -> !own.contains(other))
+                .flatMap(other -> Stream.concat(Stream.of(other), outlines.links().sendersTo(other).stream()))
+                .filter(other -> !own.contains(other)
+                        && outlines.find(other)
+                                .filter(SharedJobNames::schedulesFixedNames)
+                                .isPresent())
+                .findFirst();
+    }
+
+    private static boolean schedulesFixedNames(RouteOutline outline) {
+        return EndpointInspector.isOf(outline.route().getEndpoint(), "quartz", "cron", "timer", "scheduler")
+                && !RENAMES.findsFrom(outline.root());
+    }
+
+    private static Risk riskOf(StepUris.Job job, Route rival) {
+        return new Risk(
+                FindingId.SHARED_JOB_NAME,
+                "shares the job name '" + job.name() + "' with route '" + rival.getRouteId()
+                        + "', which has a oncePerTick step of its own. When both are due, only one of them runs",
+                "Give each job a name of its own. Stop all members first, because a renamed job forgets its finished ticks, and"
+                        + " a rolling deployment runs it under both names. If both routes do the same work, let them call one"
+                        + " direct: route that has the step");
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.findings;
+
+import static org.apache.camel.builder.AggregationStrategies.groupedBody;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.DeadNodes;
+import io.camelredlock.component.fixture.Findings;
+import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.RedlockException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.model.ProcessorDefinition;
+import org.apache.camel.model.RouteDefinition;
+import org.apache.camel.model.SplitDefinition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** The findings about splits, polled files and the names of jobs. Each route that a test does not expect is a control. */
+@Tag("camel-contract")
+final class SplitAndJobFindingsTest extends RoutesAtRest {
+
+    private static final String FOLDER = "file:target/parts?autoCreate=false&fileName=";
+    private static final String LOCK = "redlock:lines?lockName=${body}";
+    private static final String TICK = "?operation=oncePerTick";
+
+    @Test
+    void aStrategyHidesPartsThatGetNoLock() throws Exception {
+        assertThat(findingsOf(r -> {
+                    r.bindToRegistry("bodies", groupedBody());
+                    r.from("direct:lock").to(LOCK);
+                    grouped(r.from("direct:split")).to("direct:lock");
+                    grouped(underPolicy(r, "clustered", FOLDER + 1)).to(LOCK);
+                    grouped(r.from(FOLDER + 2).routeId("block")).policy(block(false)).log("locked");
+                    r.from(FOLDER + 3).routeId("caller").to("direct:split");
+                    r.from(FOLDER + 4).routeId("named").multicast().aggregationStrategy("bodies").to("direct:lock");
+
+                    grouped(led(r, "master", FOLDER + 5)).to(LOCK);
+                    grouped(underPolicy(r, "policy", FOLDER + 6).routePolicy(new RedlockLeadershipPolicy())).to(LOCK);
+                    r.from("timer:a").to("direct:split");
+                    grouped(r.from(FOLDER + 7).to(LOCK)).log("the lock is the item's");
+                    grouped(r.from(FOLDER + 8)).wireTap("direct:lock");
+                    r.from(FOLDER + 9).wireTap("direct:split");
+                }))
+                .isEqualTo(each("strategy-hides-parts", "block", "caller", "clustered", "named"));
+    }
+
+    private static SplitDefinition grouped(RouteDefinition route) {
+        return route.split().body().aggregationStrategy(groupedBody());
+    }
+
+    private static RedlockPolicy block(boolean isSynchronous) {
+        RedlockPolicy block = new RedlockPolicy();
+        block.setResource("line-${body}");
+        block.setSynchronous(isSynchronous);
+        return block;
+    }
+
+    @Test
+    void aParallelSplitPilesItsPartsUp() throws Exception {
+        assertThat(findingsOf(r -> {
+                    r.bindToRegistry("transactions", new DataSourceTransactionManager(new DriverManagerDataSource()));
+                    r.from("direct:lock").to(LOCK);
+                    r.from("direct:in-transaction").transacted().to(LOCK);
+                    parallel(from(r, "step")).to(LOCK);
+                    parallel(from(r, "block")).policy(block(false)).log("locked");
+                    parallel(from(r, "called")).to(LOCK + "&synchronous=true", "direct:lock");
+
+                    from(r, "caller").to("direct:step");
+                    parallel(from(r, "waits")).to(LOCK + "&synchronous=true").policy(block(true)).log("locked");
+                    parallel(from(r, "synchronous")).synchronous().to(LOCK);
+                    parallel(from(r, "limited")).timeout(60_000).to(LOCK);
+                    parallel(from(r, "locks-first").to(LOCK)).wireTap("direct:lock");
+                    parallel(from(r, "transacted-parts")).to("direct:in-transaction");
+                    parallel(from(r, "transacted").transacted()).to(LOCK);
+                    from(r, "listed").split(r.body()).parallelProcessing().to(LOCK);
+                    from(r, "in-turn").split(r.body()).streaming().to(LOCK);
+                }))
+                .isEqualTo(each("parallel-split-piles-up", "block", "called", "step"));
+    }
+
+    private static RouteDefinition from(RouteBuilder routes, String id) {
+        return routes.from("direct:" + id).routeId(id);
+    }
+
+    private static SplitDefinition parallel(ProcessorDefinition<?> block) {
+        return block.split().body().streaming().parallelProcessing();
+    }
+
+    /** {@link PolledFilesIT} has the handlers and their places. */
+    @Test
+    void aHandlerTakesAPolledFile() throws Exception {
+        assertThat(findingsOf(r -> {
+                    r.errorHandler(r.deadLetterChannel("log:dead"));
+                    underPolicy(r, "clustered", "timer:a").poll(FOLDER + 1).split(r.body()).log("part");
+                    led(r, "locks", "timer:b").pollEnrich(FOLDER + 2).to(LOCK).log("locked");
+                    r.from("timer:c").routeId("remote").to("redlock:remote" + TICK).pollEnrich("sftp://host/{{inbox:in}}");
+
+                    r.from("timer:d").to("redlock:stays" + TICK).pollEnrich(FOLDER + "3&noop=true");
+                    r.from("timer:e").to("redlock:queue" + TICK).pollEnrich("seda:work");
+                    r.from("timer:f").pollEnrich(FOLDER + 4).split(r.body()).log("not clustered");
+                    led(r, "splits-first", "timer:g").split(r.body()).log("part").end().poll(FOLDER + 5).log("works");
+                    r.from("timer:h")
+                            .onException(RedlockException.class)
+                            .handled(true)
+                            .to("file:target/saved")
+                            .end()
+                            .to("redlock:meant" + TICK)
+                            .poll(FOLDER + 6);
+                }))
+                .isEqualTo(each("poll-handler-takes-file", "clustered", "locks", "remote"));
+        assertThat(cureOf("clustered")).doesNotContain("handled(false)");
+    }
+
+    @Test
+    void twoSchedulersHaveStepsOfOneName() throws Exception {
+        RedlockComponent other = new RedlockComponent();
+        RedlockClusterService elsewhere = new RedlockClusterService();
+        elsewhere.setNodes(DeadNodes.dead(2));
+        elsewhere.setCamelContext(member.context);
+        other.setClusterService(elsewhere);
+        member.context.addComponent("other", other);
+
+        assertThat(findingsOf(r -> {
+                    r.from("quartz:sales?cron=0+0+3+*+*+?").routeId("original").to("redlock:report" + TICK);
+                    r.from("timer:stock").routeId("copy").to("redlock:report" + TICK + "&period=1h");
+                    r.from("scheduler:a").routeId("calls").to("direct:report");
+                    r.from("direct:report").to("redlock:report" + TICK);
+                    r.from("timer:b").routeId("label-1").to("redlock:one" + TICK + "&lockName=export");
+                    r.from("timer:c").routeId("label-2").to("redlock:two" + TICK + "&lockName=export");
+
+                    r.from("direct:once").to("redlock:once" + TICK);
+                    for (String id : List.of("d", "e")) {
+                        r.from("timer:once-" + id).to("direct:once");
+                        r.from("timer:computed-" + id).to("redlock:tenants" + TICK + "&lockName=${header.tenant}");
+                        r.from("timer:lock-" + id).to("redlock:report");
+                        r.from("timer:header-" + id)
+                                .setHeader(RedlockConstants.OVERRIDE_RESOURCE, r.constant(id))
+                                .to("redlock:report" + TICK);
+                    }
+                    r.from("timer:f").to("other:report" + TICK);
+                    r.from("timer:g").to("redlock:by-hand" + TICK);
+                    r.from("direct:by-hand").to("redlock:by-hand" + TICK);
+                }))
+                .isEqualTo(each("shared-job-name", "calls", "copy", "label-1", "label-2", "original"));
+    }
+
+    @Test
+    void aSharedNameComesAndGoesWithItsRoute() throws Exception {
+        assertThat(findingsOf(r -> r.from("timer:a").routeId("first").to("redlock:report" + TICK))).isEmpty();
+
+        member.route(TestRoutes.of(r -> r.from("timer:b").routeId("later").to("redlock:report" + TICK)));
+        assertThat(Findings.of(member.context)).isEqualTo(each("shared-job-name", "first", "later"));
+
+        member.context.removeRoute("later");
+        assertThat(Findings.of(member.context)).isEmpty();
+    }
+
+    private static List<String> each(String finding, String... routes) {
+        return Stream.of(routes).map(id -> id + ":" + finding).toList();
+    }
+}
