@@ -17,7 +17,6 @@ import org.apache.camel.Route;
 import org.apache.camel.model.ProcessorDefinitionHelper;
 import org.apache.camel.processor.MulticastProcessor;
 import org.apache.camel.processor.RecipientList;
-import org.apache.camel.processor.aggregate.ShareUnitOfWorkAggregationStrategy;
 import org.apache.camel.processor.aggregate.UseLatestAggregationStrategy;
 import org.apache.camel.processor.aggregate.UseOriginalAggregationStrategy;
 import org.apache.camel.support.DefaultExchange;
@@ -60,12 +59,13 @@ final class HiddenParts {
                         + " remaining parts. If your strategy handles failed parts, acknowledge this finding");
     }
 
+    /** With a shared unit of work, Camel copies the failure of each part to the result of the strategy. */
     private static boolean mayHideFailure(OutlineStep step) {
         if (step.processor instanceof RecipientList list) {
-            return !list.isStopOnException() && !passesFailureOn(list.getAggregationStrategy(), step);
+            return !list.isStopOnException() && !list.isShareUnitOfWork() && !passesFailureOn(list.getAggregationStrategy(), step);
         }
         return step.processor instanceof MulticastProcessor parts
-                && !parts.isStopOnException()
+                && !parts.isStopOnException() && !parts.isShareUnitOfWork()
                 && !passesFailureOn(parts.getAggregationStrategy(), step);
     }
 
@@ -80,7 +80,6 @@ final class HiddenParts {
             return whole.isFailed();
         }
         return strategy == null
-                || strategy.getClass() == UseLatestAggregationStrategy.class
-                || strategy instanceof ShareUnitOfWorkAggregationStrategy;
+                || strategy.getClass() == UseLatestAggregationStrategy.class;
     }
 }
