@@ -205,7 +205,9 @@ public final class FindingCases {
 
     private void addPolledFilesAndParts() {
         add("poll-handler-takes-file", "take only the exceptions of bad input", (r, isCured) -> {
-            r.onException(isCured ? NumberFormatException.class : Exception.class).handled(true).log("failed");
+            r.onException(isCured ? NumberFormatException.class : Exception.class)
+                    .handled(true)
+                    .log("failed");
             led(r, "a", "timer:a").pollEnrich(FOLDER).split(r.body()).log("part");
         });
         add("poll-handler-takes-file", "onException(" + OURS + ").handled(false)", (r, isCured) -> {
@@ -223,11 +225,19 @@ public final class FindingCases {
         add(
                 "parallel-split-piles-up",
                 "synchronous=true",
-                (r, isCured) -> r.from(FOLDER).split(r.body()).streaming().parallelProcessing().to(LOCK + "?synchronous=" + isCured));
+                (r, isCured) -> r.from(FOLDER)
+                        .split(r.body())
+                        .streaming()
+                        .parallelProcessing()
+                        .to(LOCK + "?synchronous=" + isCured));
         add(
                 "parallel-split-piles-up",
                 "remove the split's parallelProcessing",
-                (r, isCured) -> r.from(FOLDER).split(r.body()).streaming().parallelProcessing(!isCured).to(LOCK));
+                (r, isCured) -> r.from(FOLDER)
+                        .split(r.body())
+                        .streaming()
+                        .parallelProcessing(!isCured)
+                        .to(LOCK));
     }
 
     private void addSubscribers() {

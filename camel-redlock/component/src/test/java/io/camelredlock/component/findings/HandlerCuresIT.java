@@ -34,7 +34,10 @@ final class HandlerCuresIT extends LineImport {
             RouteDefinition route =
                     switch (source) {
                         case "timer" -> r.from("master:orders:timer:fetch").pollEnrich(folder);
-                        case "job" -> r.from("timer:fetch").to("redlock:fetch?operation=oncePerTick").poll(folder, 500);
+                        case "job" ->
+                            r.from("timer:fetch")
+                                    .to("redlock:fetch?operation=oncePerTick")
+                                    .poll(folder, 500);
                         default -> r.from("master:orders:" + folder);
                     };
             addWork(route.routeId("work").process(this::watchEnd).split(r.body().tokenize("\n")));
@@ -47,7 +50,9 @@ final class HandlerCuresIT extends LineImport {
     }
 
     private void takeAllButOurs(RouteBuilder r) {
-        r.onException(RedlockException.class, LeadershipLostException.class).handled(false).log("It comes again");
+        r.onException(RedlockException.class, LeadershipLostException.class)
+                .handled(false)
+                .log("It comes again");
         r.onException(Exception.class).handled(true).process(this::setAside);
     }
 
@@ -56,7 +61,9 @@ final class HandlerCuresIT extends LineImport {
     @ValueSource(classes = {IOException.class, Exception.class, LeadershipLostException.class})
     void onlyANarrowCatchBehindAWireTapLeavesTheChecksOn(Class<? extends Exception> caught) throws Exception {
         if (caught == Exception.class) {
-            a.context.getPropertiesComponent().addInitialProperty("camel.redlock.acknowledged.work", "do-catch-takes-item");
+            a.context
+                    .getPropertiesComponent()
+                    .addInitialProperty("camel.redlock.acknowledged.work", "do-catch-takes-item");
         }
         startWithNotice(caught);
 

@@ -121,7 +121,8 @@ final class PolledFilesIT extends LeavingLeader {
         void addTo(RouteBuilder r, boolean isJob) throws IOException {
             Path inbox = Files.createDirectory(folder.resolve(id));
             Files.writeString(inbox.resolve("lines"), "1;2");
-            r.bindToRegistry(id, (Processor) line -> stored.add(line.getMessage().getBody(String.class)));
+            r.bindToRegistry(
+                    id, (Processor) line -> stored.add(line.getMessage().getBody(String.class)));
             RouteDefinition route = r.from((isJob ? "" : "master:orders:") + "timer:" + id + "?repeatCount=1&delay=0")
                     .routeId(id);
             RouteDefinition called = r.from("direct:" + id);
@@ -152,8 +153,10 @@ final class PolledFilesIT extends LeavingLeader {
             switch (handler) {
                 case NARROW -> route.onException(NumberFormatException.class).handled(true);
                 case HANDLED -> route.onException(Exception.class).handled(true);
-                case HANDLED_WITH_ROLLBACK_MARK -> route.onException(Exception.class).handled(true).markRollbackOnly();
-                case DEAD_LETTERS, DEAD_LETTERS_BUT_OURS -> route.errorHandler(r.deadLetterChannel("log:dead?level=OFF"));
+                case HANDLED_WITH_ROLLBACK_MARK ->
+                    route.onException(Exception.class).handled(true).markRollbackOnly();
+                case DEAD_LETTERS, DEAD_LETTERS_BUT_OURS ->
+                    route.errorHandler(r.deadLetterChannel("log:dead?level=OFF"));
                 case CATCH, CATCH_BUT_OURS -> {}
             }
             if (handler == Handler.DEAD_LETTERS_BUT_OURS) {
@@ -171,7 +174,8 @@ final class PolledFilesIT extends LeavingLeader {
             TryDefinition attempt = block.doTry();
             steps.accept(attempt);
             if (handler == Handler.CATCH_BUT_OURS) {
-                attempt.doCatch(RedlockException.class, LeadershipLostException.class).rollback();
+                attempt.doCatch(RedlockException.class, LeadershipLostException.class)
+                        .rollback();
             }
             attempt.doCatch(Exception.class).log("Failed");
         }

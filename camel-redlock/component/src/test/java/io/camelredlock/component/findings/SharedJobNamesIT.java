@@ -38,7 +38,10 @@ final class SharedJobNamesIT extends LeavingLeader {
                 if (callOneStep) {
                     r.from("timer:" + id).to("direct:report");
                 } else {
-                    r.from("timer:" + id).routeId(id).to("redlock:report" + TICK).process(this::count);
+                    r.from("timer:" + id)
+                            .routeId(id)
+                            .to("redlock:report" + TICK)
+                            .process(this::count);
                 }
             }
         });
@@ -59,7 +62,8 @@ final class SharedJobNamesIT extends LeavingLeader {
                     if (id.equals("sales") && !journal.has("failed")) {
                         journal.write("failed");
                         throw new NumberFormatException("bad");
-                    } else if (id.equals("sales") && held.complete(run.getProperty(RedlockConstants.LEASE, Lease.class))) {
+                    } else if (id.equals("sales")
+                            && held.complete(run.getProperty(RedlockConstants.LEASE, Lease.class))) {
                         hang();
                     }
                 })
@@ -72,7 +76,9 @@ final class SharedJobNamesIT extends LeavingLeader {
         nodes.get(0).thaw();
 
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(runsByTick.values()).filteredOn(runs -> runs == 2).hasSizeGreaterThanOrEqualTo(5));
+                .untilAsserted(() -> assertThat(runsByTick.values())
+                        .filteredOn(runs -> runs == 2)
+                        .hasSizeGreaterThanOrEqualTo(5));
 
         assertThat(Findings.of(a.context)).isEmpty();
     }

@@ -39,12 +39,19 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
                     r.from("direct:lock").to(LOCK);
                     grouped(r.from("direct:split")).to("direct:lock");
                     grouped(underPolicy(r, "clustered", FOLDER + 1)).to(LOCK);
-                    grouped(r.from(FOLDER + 2).routeId("block")).policy(block(false)).log("locked");
+                    grouped(r.from(FOLDER + 2).routeId("block"))
+                            .policy(block(false))
+                            .log("locked");
                     r.from(FOLDER + 3).routeId("caller").to("direct:split");
-                    r.from(FOLDER + 4).routeId("named").multicast().aggregationStrategy("bodies").to("direct:lock");
+                    r.from(FOLDER + 4)
+                            .routeId("named")
+                            .multicast()
+                            .aggregationStrategy("bodies")
+                            .to("direct:lock");
 
                     grouped(led(r, "master", FOLDER + 5)).to(LOCK);
-                    grouped(underPolicy(r, "policy", FOLDER + 6).routePolicy(new RedlockLeadershipPolicy())).to(LOCK);
+                    grouped(underPolicy(r, "policy", FOLDER + 6).routePolicy(new RedlockLeadershipPolicy()))
+                            .to(LOCK);
                     r.from("timer:a").to("direct:split");
                     grouped(r.from(FOLDER + 7).to(LOCK)).log("the lock is the item's");
                     grouped(r.from(FOLDER + 8)).wireTap("direct:lock");
@@ -75,7 +82,10 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
                     parallel(from(r, "called")).to(LOCK + "&synchronous=true", "direct:lock");
 
                     from(r, "caller").to("direct:step");
-                    parallel(from(r, "waits")).to(LOCK + "&synchronous=true").policy(block(true)).log("locked");
+                    parallel(from(r, "waits"))
+                            .to(LOCK + "&synchronous=true")
+                            .policy(block(true))
+                            .log("locked");
                     parallel(from(r, "synchronous")).synchronous().to(LOCK);
                     parallel(from(r, "limited")).timeout(60_000).to(LOCK);
                     parallel(from(r, "locks-first").to(LOCK)).wireTap("direct:lock");
@@ -100,14 +110,25 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
     void aHandlerTakesAPolledFile() throws Exception {
         assertThat(findingsOf(r -> {
                     r.errorHandler(r.deadLetterChannel("log:dead"));
-                    underPolicy(r, "clustered", "timer:a").poll(FOLDER + 1).split(r.body()).log("part");
+                    underPolicy(r, "clustered", "timer:a")
+                            .poll(FOLDER + 1)
+                            .split(r.body())
+                            .log("part");
                     led(r, "locks", "timer:b").pollEnrich(FOLDER + 2).to(LOCK).log("locked");
-                    r.from("timer:c").routeId("remote").to("redlock:remote" + TICK).pollEnrich("sftp://host/{{inbox:in}}");
+                    r.from("timer:c")
+                            .routeId("remote")
+                            .to("redlock:remote" + TICK)
+                            .pollEnrich("sftp://host/{{inbox:in}}");
 
                     r.from("timer:d").to("redlock:stays" + TICK).pollEnrich(FOLDER + "3&noop=true");
                     r.from("timer:e").to("redlock:queue" + TICK).pollEnrich("seda:work");
                     r.from("timer:f").pollEnrich(FOLDER + 4).split(r.body()).log("not clustered");
-                    led(r, "splits-first", "timer:g").split(r.body()).log("part").end().poll(FOLDER + 5).log("works");
+                    led(r, "splits-first", "timer:g")
+                            .split(r.body())
+                            .log("part")
+                            .end()
+                            .poll(FOLDER + 5)
+                            .log("works");
                     r.from("timer:h")
                             .onException(RedlockException.class)
                             .handled(true)
@@ -155,7 +176,8 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
 
     @Test
     void aSharedNameComesAndGoesWithItsRoute() throws Exception {
-        assertThat(findingsOf(r -> r.from("timer:a").routeId("first").to("redlock:report" + TICK))).isEmpty();
+        assertThat(findingsOf(r -> r.from("timer:a").routeId("first").to("redlock:report" + TICK)))
+                .isEmpty();
 
         member.route(TestRoutes.of(r -> r.from("timer:b").routeId("later").to("redlock:report" + TICK)));
         assertThat(Findings.of(member.context)).isEqualTo(each("shared-job-name", "first", "later"));

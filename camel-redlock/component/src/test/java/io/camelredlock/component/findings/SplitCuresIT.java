@@ -106,7 +106,10 @@ final class SplitCuresIT extends LineImport {
         start(r -> {
             continueAfterBadLine(r);
             r.onException(RedlockException.class).handled(true).process(this::setAside);
-            groupedSplit(r, false).process(this::holdAtCut).to(LOCK + "&timeout=3s").process(this::store);
+            groupedSplit(r, false)
+                    .process(this::holdAtCut)
+                    .to(LOCK + "&timeout=3s")
+                    .process(this::store);
         });
 
         playOutage(() -> true, () -> setAside.contains(CUT));
@@ -158,7 +161,8 @@ final class SplitCuresIT extends LineImport {
                     .streaming()
                     .parallelProcessing(staysParallel)
                     .to(LOCK + "&synchronous=" + staysParallel)
-                    .process(line -> mostOpen.accumulateAndGet(a.context.getInflightRepository().size(), Math::max));
+                    .process(line -> mostOpen.accumulateAndGet(
+                            a.context.getInflightRepository().size(), Math::max));
             addWork(staysParallel ? split : split.threads(1));
         });
 

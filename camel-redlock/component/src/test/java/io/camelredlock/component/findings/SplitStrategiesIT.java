@@ -83,7 +83,11 @@ final class SplitStrategiesIT extends LeavingLeader {
             case "split" -> {
                 var split = route.split(r.body().tokenize(";"), chosen).stopOnException(stops);
                 split.setShareUnitOfWork(shares);
-                split.choice().when(r.body().isEqualTo("bad")).to("direct:bad").otherwise().to("direct:good");
+                split.choice()
+                        .when(r.body().isEqualTo("bad"))
+                        .to("direct:bad")
+                        .otherwise()
+                        .to("direct:good");
             }
             case "multicast" -> {
                 var multicast = route.multicast(chosen).stopOnException(stops);

@@ -62,10 +62,13 @@ final class HiddenParts {
     /** With a shared unit of work, Camel copies the failure of each part to the result of the strategy. */
     private static boolean mayHideFailure(OutlineStep step) {
         if (step.processor instanceof RecipientList list) {
-            return !list.isStopOnException() && !list.isShareUnitOfWork() && !passesFailureOn(list.getAggregationStrategy(), step);
+            return !list.isStopOnException()
+                    && !list.isShareUnitOfWork()
+                    && !passesFailureOn(list.getAggregationStrategy(), step);
         }
         return step.processor instanceof MulticastProcessor parts
-                && !parts.isStopOnException() && !parts.isShareUnitOfWork()
+                && !parts.isStopOnException()
+                && !parts.isShareUnitOfWork()
                 && !passesFailureOn(parts.getAggregationStrategy(), step);
     }
 
@@ -79,7 +82,6 @@ final class HiddenParts {
             ((UseOriginalAggregationStrategy) strategy).newInstance(whole).aggregate(null, failed);
             return whole.isFailed();
         }
-        return strategy == null
-                || strategy.getClass() == UseLatestAggregationStrategy.class;
+        return strategy == null || strategy.getClass() == UseLatestAggregationStrategy.class;
     }
 }

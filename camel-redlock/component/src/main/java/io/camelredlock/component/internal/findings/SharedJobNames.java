@@ -19,8 +19,8 @@ import org.apache.camel.processor.SetHeaderProcessor;
 /** Finds a job whose name another scheduler uses in a {@code oncePerTick} step of its own, as after a route was copied. */
 final class SharedJobNames {
 
-    private static final StepSearch RENAMES = StepSearch.beforeDeadLetters(step ->
-            step.processor instanceof SetHeaderProcessor set
+    private static final StepSearch RENAMES =
+            StepSearch.beforeDeadLetters(step -> step.processor instanceof SetHeaderProcessor set
                     && RedlockConstants.OVERRIDE_RESOURCE.equals(set.getHeaderName()));
 
     private SharedJobNames() {}
@@ -31,8 +31,9 @@ final class SharedJobNames {
         }
         RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
         List<OutlineStep> reached = outline.root().reach(StepSearch.TICKS::findsFrom);
-        List<Route> own =
-                reached.stream().flatMap(step -> outlines.routeOf(step).stream()).toList();
+        List<Route> own = reached.stream()
+                .flatMap(step -> outlines.routeOf(step).stream())
+                .toList();
         return reached.stream()
                 .flatMap(StepUris::jobsOf)
                 .distinct()

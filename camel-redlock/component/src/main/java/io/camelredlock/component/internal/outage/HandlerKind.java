@@ -15,9 +15,10 @@ enum HandlerKind {
     private static final String OURS =
             "io.camelredlock.core.RedlockException.class, io.camelredlock.component.LeadershipLostException.class";
 
-    private static final String PRICE = "If the handler seems harmless, let it catch only the exceptions that it is meant for, and do"
-            + " not acknowledge this finding: even behind a wire tap, such a handler switches off the checks that keep an item"
-            + " whole after a lost lease, for the whole route";
+    private static final String PRICE =
+            "If the handler seems harmless, let it catch only the exceptions that it is meant for, and do"
+                    + " not acknowledge this finding: even behind a wire tap, such a handler switches off the checks that keep an item"
+                    + " whole after a lost lease, for the whole route";
 
     private final FindingId id;
 
@@ -34,7 +35,8 @@ enum HandlerKind {
     Risk riskOf(OutlineStep owner, String type) {
         return new Risk(
                 id,
-                describe(owner, type) + ". If that handler takes one part, as in a split, the rest of the item can be lost too",
+                describe(owner, type)
+                        + ". If that handler takes one part, as in a split, the rest of the item can be lost too",
                 cureFor(owner) + ". " + PRICE);
     }
 
@@ -51,7 +53,8 @@ enum HandlerKind {
     /** Says how such a handler passes our exceptions on. */
     String cureFor(OutlineStep owner) {
         return this == DO_CATCH
-                ? "Put doCatch(" + OURS + ").rollback() before it. If a dead letter channel or an onException for Exception"
+                ? "Put doCatch(" + OURS
+                        + ").rollback() before it. If a dead letter channel or an onException for Exception"
                         + " surrounds the doTry, also add onException(org.apache.camel.RollbackExchangeException.class)"
                         + ".handled(false) with a step, such as a log"
                 : "Add onException(" + OURS + ").handled(false) with a step, such as a log, to " + routeOf(owner)

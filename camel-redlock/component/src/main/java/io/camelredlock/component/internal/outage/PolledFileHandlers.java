@@ -39,13 +39,18 @@ final class PolledFileHandlers {
                         steps.stream().filter(POLLS::findsFrom), steps.stream().dropWhile(step -> !consumesFile(step)))
                 .collect(Collectors.toSet());
         Predicate<OutlineStep> leased = isJob ? any -> true : outline.reachesLease();
-        Stream<Risk> ofStop = OF_STOP.withMarks(root, owner -> isClustered && getsRejection(owner, root, withFile))
-                .stream()
-                .map(found -> riskOf(found, ""));
+        Stream<Risk> ofStop =
+                OF_STOP.withMarks(root, owner -> isClustered && getsRejection(owner, root, withFile)).stream()
+                        .map(found -> riskOf(found, ""));
         Stream<Risk> ofLease =
-                RouteOutageRisks.OF_LEASE.withMarks(root, owner -> withFile.contains(owner) && leased.test(owner)).stream()
+                RouteOutageRisks.OF_LEASE
+                        .withMarks(root, owner -> withFile.contains(owner) && leased.test(owner))
+                        .stream()
                         .filter(found -> !found.isMeant())
-                        .map(found -> riskOf(found, ". A third fix keeps the handler. " + found.kind().cureFor(found.owner())));
+                        .map(found -> riskOf(
+                                found,
+                                ". A third fix keeps the handler. "
+                                        + found.kind().cureFor(found.owner())));
         return Stream.concat(ofStop, ofLease).limit(1).toList();
     }
 
@@ -62,7 +67,8 @@ final class PolledFileHandlers {
         return owner.equals(root)
                 ? root.nested().filter(withFile::contains).anyMatch(hasParts)
                 : withFile.contains(owner)
-                        && root.reach(step -> step.equals(root) || !(step.is("route") || hasParts.test(step))).contains(owner);
+                        && root.reach(step -> step.equals(root) || !(step.is("route") || hasParts.test(step)))
+                                .contains(owner);
     }
 
     private static Risk riskOf(Catcher found, String furtherCure) {

@@ -43,7 +43,7 @@ public final class RouteLinks {
                         nameOf(new OutlineStep.Target(from.getEndpointUri(), from)),
                         targets,
                         RouteNamespaces.namespacesOf(route).toList(),
- root.nested().flatMap(StepUris::jobsOf).toList()));
+                        root.nested().flatMap(StepUris::jobsOf).toList()));
     }
 
     private synchronized void add(Route route, Ends ends) {
@@ -64,7 +64,7 @@ public final class RouteLinks {
             remove(readers, ends.source(), route);
             ends.targets().forEach(name -> remove(senders, name, route));
             ends.namespaces().forEach(name -> remove(byNamespace, name, route));
-        ends.jobs().forEach(job -> remove(byJob, job, route));
+            ends.jobs().forEach(job -> remove(byJob, job, route));
         }
     }
 

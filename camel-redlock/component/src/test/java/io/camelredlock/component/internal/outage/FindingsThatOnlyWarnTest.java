@@ -31,9 +31,21 @@ final class FindingsThatOnlyWarnTest {
     void start() throws Exception {
         member.context.setAutoStartup(false);
         member.route(TestRoutes.of(r -> {
-            r.from(FOLDER + 1).routeId("strategy").split(r.body(), groupedBody()).to(LOCK);
-            r.from("master:orders:" + FOLDER + 2).routeId("parallel").split(r.body()).streaming().parallelProcessing().to(LOCK);
-            r.from("timer:a").routeId("polls").errorHandler(r.deadLetterChannel("log:dead")).to(TICK).poll(FOLDER + 3);
+            r.from(FOLDER + 1)
+                    .routeId("strategy")
+                    .split(r.body(), groupedBody())
+                    .to(LOCK);
+            r.from("master:orders:" + FOLDER + 2)
+                    .routeId("parallel")
+                    .split(r.body())
+                    .streaming()
+                    .parallelProcessing()
+                    .to(LOCK);
+            r.from("timer:a")
+                    .routeId("polls")
+                    .errorHandler(r.deadLetterChannel("log:dead"))
+                    .to(TICK)
+                    .poll(FOLDER + 3);
             r.from("timer:b").routeId("copy").to(TICK).to(LOCK);
         }));
         member.start();
