@@ -12,6 +12,7 @@ import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.RedlockException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -168,6 +169,17 @@ public final class FindingCases {
             }
             block.doCatch(Exception.class).log("failed");
         });
+        add(
+                "do-catch-takes-item",
+                "catch only the exceptions that it is meant for, and do not acknowledge",
+                (r, isCured) -> {
+                    led(r, "a", FOLDER).wireTap("direct:notice");
+                    r.from("direct:notice")
+                            .doTry()
+                            .log("notice")
+                            .doCatch(isCured ? IOException.class : Exception.class)
+                            .log("failed");
+                });
     }
 
     /** YAML has no imports, so it needs the names of the classes as the cure prints them. */
