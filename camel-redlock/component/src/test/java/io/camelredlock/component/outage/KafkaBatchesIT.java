@@ -23,7 +23,9 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 import org.apache.camel.Processor;
 import org.apache.camel.component.kafka.KafkaConstants;
+import org.apache.camel.component.kafka.consumer.DefaultKafkaManualCommit;
 import org.apache.camel.component.kafka.consumer.KafkaManualCommit;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -126,12 +128,11 @@ class KafkaBatchesIT {
     }
 
     static void commitBatch(Exchange batch) {
-        Map<String, KafkaManualCommit> last = new HashMap<>();
+        Map<TopicPartition, KafkaManualCommit> last = new HashMap<>();
         for (Object each : batch.getMessage().getBody(List.class)) {
             Message record = ((Exchange) each).getMessage();
-            String partition =
-                    record.getHeader(KafkaConstants.TOPIC) + "/" + record.getHeader(KafkaConstants.PARTITION);
-            last.put(partition, record.getHeader(KafkaConstants.MANUAL_COMMIT, KafkaManualCommit.class));
+            var commit = record.getHeader(KafkaConstants.MANUAL_COMMIT, DefaultKafkaManualCommit.class);
+            last.put(commit.getPartition(), commit);
         }
         last.values().forEach(KafkaManualCommit::commit);
     }
