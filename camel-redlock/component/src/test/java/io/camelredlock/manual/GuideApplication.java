@@ -63,6 +63,12 @@ final class GuideApplication implements AutoCloseable {
         return member;
     }
 
+    /** Puts a step of the test in the place of one of a member's beans. */
+    static void replaceBean(TestMember member, String name, Processor step) {
+        member.context.getRegistry().unbind(name);
+        member.context.getRegistry().bind(name, step);
+    }
+
     /** Adds the handler that src-docs/reference/findings.md#routes-that-can-lose-messages advises for bad input. */
     void followAdvice(CamelContext camel) throws Exception {
         camel.addRoutesConfigurations(new RouteConfigurationBuilder() {
