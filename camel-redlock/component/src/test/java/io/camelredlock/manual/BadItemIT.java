@@ -450,12 +450,7 @@ final class BadItemIT {
     }
 
     private static PrintedRoute find(String guide, String text) {
-        List<PrintedRoute> found = PrintedRoute.ALL.stream()
-                .filter(route -> route.page().file().endsWith("guides/" + guide + ".md"))
-                .filter(route -> route.snippet().code().contains(text))
-                .toList();
-        assertThat(found).as("blocks of %s with %s", guide, text).hasSize(1);
-        return found.get(0);
+        return PrintedRoute.of("src-docs/guides/" + guide + ".md", text);
     }
 
     private static Stream<Arguments> withAndWithoutAdvice(List<Case> cases) {

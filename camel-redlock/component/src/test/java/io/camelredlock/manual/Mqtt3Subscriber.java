@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
+import io.camelredlock.component.LeadershipLostException;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -8,17 +9,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.Consumer;
 import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.component.paho.PahoComponent;
 import org.apache.camel.component.paho.PahoConsumer;
 import org.apache.camel.component.paho.PahoEndpoint;
 import org.apache.camel.spi.annotations.Component;
+import org.apache.camel.support.SynchronizationAdapter;
+import org.apache.camel.support.service.ServiceHelper;
 import org.eclipse.paho.client.mqttv3.MqttClient;
 import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
 import org.eclipse.paho.client.mqttv3.MqttException;
+import org.eclipse.paho.client.mqttv3.MqttMessage;
 import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 
-/** Camel's paho:, but a consumer connects only after it has set its callback. */
+/** Camel's paho:, but a consumer connects only after it has set its callback, and leaves unfinished messages to the next leader. */
 @Component("paho")
 public class Mqtt3Subscriber extends PahoComponent {
 
@@ -69,6 +74,7 @@ public class Mqtt3Subscriber extends PahoComponent {
             setClient(new MqttClient(settings.getBrokerUrl(), settings.getClientId(), new MemoryPersistence()) {
                 @Override
                 public void subscribe(String topic, int qos) throws MqttException {
+                    setManualAcks(true);
                     try {
                         aClient.connect(options).waitForCompletion(options.getConnectionTimeout() * 1000L);
                     } catch (MqttException failed) {
@@ -80,6 +86,31 @@ public class Mqtt3Subscriber extends PahoComponent {
             });
             super.doStart(); // sets the callback, and then subscribes
             attempts.set(0);
+        }
+
+        /** Acknowledges a message when its route has ended, also a bad one, unless the end of the leadership has failed it. */
+        @Override
+        public Exchange createExchange(MqttMessage message, String topic) {
+            MqttClient client = getClient();
+            Exchange exchange = super.createExchange(message, topic);
+            exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+                @Override
+                public void onComplete(Exchange finished) {
+                    try {
+                        client.messageArrivedComplete(message.getId(), message.getQos());
+                    } catch (MqttException failed) {
+                        handleException("Cannot acknowledge a message, so the broker delivers it again", failed);
+                    }
+                }
+
+                @Override
+                public void onFailure(Exchange failed) {
+                    if (isRunAllowed() && failed.getException(LeadershipLostException.class) == null) {
+                        onComplete(failed);
+                    }
+                }
+            });
+            return exchange;
         }
 
         private void reconnect() {
@@ -101,9 +132,13 @@ public class Mqtt3Subscriber extends PahoComponent {
                 watch.shutdown();
             }
             MqttClient client = getClient();
-            super.doStop();
-            if (client != null && client.isConnected()) {
-                client.disconnect();
+            try {
+                ServiceHelper.stopService(getProcessor()); // first, because the disconnect waits for the steps
+                if (client != null && client.isConnected()) {
+                    client.disconnect();
+                }
+            } finally {
+                super.doStop(); // last, or a newer Camel acknowledges and drops what has arrived
             }
         }
     }

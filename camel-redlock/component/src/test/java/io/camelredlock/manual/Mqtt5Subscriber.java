@@ -13,6 +13,7 @@ import org.apache.camel.component.paho.mqtt5.PahoMqtt5Component;
 import org.apache.camel.component.paho.mqtt5.PahoMqtt5Consumer;
 import org.apache.camel.component.paho.mqtt5.PahoMqtt5Endpoint;
 import org.apache.camel.spi.annotations.Component;
+import org.apache.camel.support.service.ServiceHelper;
 import org.eclipse.paho.mqttv5.client.IMqttToken;
 import org.eclipse.paho.mqttv5.client.MqttClient;
 import org.eclipse.paho.mqttv5.client.MqttConnectionOptions;
@@ -101,10 +102,14 @@ public class Mqtt5Subscriber extends PahoMqtt5Component {
                 watch.shutdown();
             }
             MqttClient client = getClient();
-            super.doStop();
-            setClient(client); // running exchanges acknowledge through it
-            if (client != null && client.isConnected()) {
-                client.disconnect();
+            try {
+                ServiceHelper.stopService(getProcessor()); // first, because the disconnect waits for the steps
+                if (client != null && client.isConnected()) {
+                    client.disconnect();
+                }
+            } finally {
+                super.doStop(); // last, or a newer Camel acknowledges and drops what has arrived
+                setClient(client); // running exchanges acknowledge through it
             }
         }
     }

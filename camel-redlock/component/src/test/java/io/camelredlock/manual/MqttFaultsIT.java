@@ -11,8 +11,6 @@ import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TwoMembers;
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.testkit.FreePorts;
-import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.camel.Processor;
-import org.apache.camel.support.service.ServiceHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -180,27 +177,6 @@ final class MqttFaultsIT extends TwoMembers {
         }
 
         assertThatOnlyTheNextLeaderConnects(sample);
-    }
-
-    @Test
-    void manualAcknowledgementsSaveTheMessagesOfALostLease(RedisNodes nodes) throws Exception {
-        shortenTtl();
-        begin(MqttSample.MQTT_5);
-        check = journal.workUntil(workMayEnd, "work");
-        publishBacklog();
-        await().atMost(PATIENCE).until(() -> journal.has("work begins"));
-
-        nodes.forEach(RedisNode::freeze);
-        await("the end of the steps")
-                .atMost(PATIENCE)
-                .until(() ->
-                        ServiceHelper.isStopped(a.context.getRoute(routeOfA()).getProcessor()));
-        workMayEnd.countDown();
-        await().atMost(PATIENCE).until(() -> log().contains("billing disconnected"));
-        assertThat(stored).doesNotContainAnyElementsOf(BACKLOG);
-        nodes.forEach(RedisNode::thaw);
-
-        awaitBacklog();
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.camelredlock.manual;
 import io.camelredlock.component.fixture.Mosquitto;
 import io.camelredlock.component.fixture.TestMember;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Component;
 import org.apache.camel.spi.Registry;
 
 /** The two MQTT subscribers of the manual. Their routes need the beans "check" and "store". */
@@ -25,6 +26,13 @@ public enum MqttSample {
                         "rejected", broker.folder().resolve("rejected").toString());
         context.getRegistry().bind("paho", new Mqtt3Subscriber());
         return member.route(new Mqtt3ReadingsRoute());
+    }
+
+    /** Call this before {@link #addTo}, whose component then stays unused. */
+    void useComponentOf(ClassLoader loader, TestMember member) throws ReflectiveOperationException {
+        Class<?> component = loader.loadClass(this == MQTT_5 ? "Mqtt5Subscriber" : "Mqtt3Subscriber");
+        member.context.addComponent(this == MQTT_5 ? "paho-mqtt5" : "paho", (Component)
+                component.getConstructor().newInstance());
     }
 
     /** Sets {@code serverURIs} on the component that {@link #addTo} has added, and shortens its wait for each of them. */

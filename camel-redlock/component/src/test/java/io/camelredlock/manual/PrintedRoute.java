@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.tools.ToolProvider;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.file.cluster.FileLockClusterService;
@@ -40,18 +36,25 @@ record PrintedRoute(ManualPage page, Snippet snippet) {
 
     /** Compiles all blocks in Java, and returns the loader of their classes. */
     static URLClassLoader compileInto(Path folder) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
-        for (PrintedRoute sample : ALL.stream().filter(PrintedRoute::isJava).toList()) {
-            arguments.add(Files.writeString(folder.resolve(sample.className() + ".java"), sample.asClass())
-                    .toString());
-        }
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-
-        int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
-
-        assertThat(status).as(errors.toString(UTF_8)).isZero();
         assertThat(ALL).hasSizeGreaterThan(40);
-        return new URLClassLoader(new URL[] {folder.toUri().toURL()}, PrintedRoute.class.getClassLoader());
+        return compileInto(folder, ALL);
+    }
+
+    static URLClassLoader compileInto(Path folder, List<PrintedRoute> samples) throws IOException {
+        Map<String, String> sources = new HashMap<>();
+        samples.stream()
+                .filter(PrintedRoute::isJava)
+                .forEach(sample -> sources.put(sample.className(), sample.asClass()));
+        return Javac.compile(folder, sources);
+    }
+
+    /** Returns the only block of the page that has the text. It may be a handler without a route. */
+    static PrintedRoute of(String path, String text) {
+        ManualPage page = ManualPage.of(path);
+        List<Snippet> found =
+                page.snippets().filter(block -> block.code().contains(text)).toList();
+        assertThat(found).as("blocks of %s with %s", page, text).hasSize(1);
+        return new PrintedRoute(page, found.get(0));
     }
 
     /** The guide on switching has the former cluster service beside ours. */
@@ -67,14 +70,18 @@ record PrintedRoute(ManualPage page, Snippet snippet) {
 
     void addTo(CamelContext camel, ClassLoader compiled) throws Exception {
         if (isJava()) {
-            camel.addRoutes(compiled.loadClass(className())
-                    .asSubclass(RouteBuilder.class)
-                    .getConstructor()
-                    .newInstance());
+            camel.addRoutes(builder(compiled));
         } else {
             PluginHelper.getRoutesLoader(camel)
                     .loadRoutes(ResourceHelper.fromString("sample." + snippet.language(), snippet.code()));
         }
+    }
+
+    RouteBuilder builder(ClassLoader compiled) throws ReflectiveOperationException {
+        return compiled.loadClass(className())
+                .asSubclass(RouteBuilder.class)
+                .getConstructor()
+                .newInstance();
     }
 
     private boolean isJava() {
@@ -82,7 +89,7 @@ record PrintedRoute(ManualPage page, Snippet snippet) {
     }
 
     private String className() {
-        return "Sample" + ALL.indexOf(this);
+        return "Sample" + Integer.toHexString(hashCode());
     }
 
     /** Puts the statements into a class that has the variables which the pages leave to the reader. */
@@ -94,9 +101,8 @@ record PrintedRoute(ManualPage page, Snippet snippet) {
                 public class %s extends org.apache.camel.builder.RouteBuilder {
                     org.apache.camel.Processor work = exchange -> {};
                     public void configure() throws Exception {
-                        var oldService = getContext()
-                                .getComponent("old-master", org.apache.camel.component.master.MasterComponent.class)
-                                .getService();
+                        var oldService = getContext().hasComponent("old-master")
+                                instanceof org.apache.camel.component.master.MasterComponent old ? old.getService() : null;
                         %s
                     }
                 }
