@@ -12,9 +12,10 @@ public class BatchesRoute extends RouteBuilder {
     public void configure() {
         onException(NumberFormatException.class)
                 .continued(true)
+                .useOriginalMessage()
                 .log(LoggingLevel.WARN, "Rejected a batch of ${file:name}: ${exception.message}")
-                .to("file:{{inbox}}/rejected"
-                        + "?fileName=${file:name}-${file:modified}-${exchangeProperty.CamelSplitIndex}");
+                .to("file:{{inbox}}/rejected?fileName=${file:name}-${file:modified}"
+                        + "-${exchangeProperty.CamelSplitIndex}-${hash(${body})}");
 
         from("master:inbox:file:{{inbox}}?move=done")
                 .routePolicy(new RedlockLeadershipPolicy())

@@ -30,8 +30,8 @@ final class GuideApplication implements AutoCloseable {
     final Path inbox;
     final Path rejected;
     final JdbcTemplate sql;
+    final RedisNodes redis = RedisNodes.start(1);
 
-    private final RedisNodes redis = RedisNodes.start(1);
     private final List<TestMember> members = new ArrayList<>();
 
     GuideApplication(Path folder) {

@@ -33,7 +33,7 @@ final class ResigningLeaderIT {
     private final AtomicLong rival = new AtomicLong();
     private final List<Long> accepted = new CopyOnWriteArrayList<>();
 
-    private static final class Routes extends RouteBuilder {
+    static final class Routes extends RouteBuilder {
 
         @Override
         public void configure() {

@@ -132,12 +132,15 @@ final class UploadsIT {
     /** Returns when the route polls. */
     private void start(Guide guide, String options) throws Exception {
         TestMember member = application.member("nothing");
-        GuideApplication.replaceBean(member, guide == Guide.POLLER ? "importer" : "work",
+        GuideApplication.replaceBean(
+                member,
+                guide == Guide.POLLER ? "importer" : "work",
                 file -> imported.add(file.getMessage().getBody(String.class)));
         RouteBuilder routes = guide == Guide.POLLER ? new InboxRoute() : new FilesOnceRoute();
         FromDefinition from =
                 routes.configureRoutes(member.context).getRoutes().get(0).getInput();
-        String uri = options.startsWith("readLock=") ? from.getUri().replace("readLock=idempotent&", "") : from.getUri();
+        String uri =
+                options.startsWith("readLock=") ? from.getUri().replace("readLock=idempotent&", "") : from.getUri();
         from.setUri(uri + "&" + options);
         member.route(routes).start();
 

@@ -78,7 +78,9 @@ enum LockExamples {
 
             from("seda:ship")
                     .onException(Exception.class)
-                    .to("file:{{rejected}}")
+                    .useOriginalMessage()
+                    .convertBodyTo(String.class)
+                    .to("file:{{rejected}}?fileName=${exchangeId}")
                     .end()
                     .to("bean:work");
         }
