@@ -190,7 +190,8 @@ record RouteOutageRisks(
             String cure = "Consume from a broker, such as jms: with transacted=true&lazyCreateTransactionManager=false";
             if (!isLed) { // camel-master stops the error handlers too
                 cure +=
-                        ", or let onException(io.camelredlock.core.RedlockException.class).handled(true) send it again with a ProducerTemplate."
+                        ", or let onException(io.camelredlock.core.RedlockException.class).handled(true).useOriginalMessage()"
+                                + " send it again with a ProducerTemplate."
                                 + " In a split with stopOnException, that handler drops the remaining parts, so use the broker there";
             }
             return !isLed && ofLease.stream().anyMatch(SwallowingHandlers.Catcher::isMeant)

@@ -87,6 +87,7 @@ public final class ConsumerTable {
     private static final String SET_ASIDE =
             "onException(YourBadInputException.class).handled(true).useOriginalMessage()"
                     + ".to(\"file:{{rejected}}?fileName=${exchangeId}-${file:onlyname}&allowNullBody=true\")"
+                    + ". A map or a list, such as a row, needs convertBodyTo(String.class) before it is written"
                     + ". In a split with stopOnException, give it continued(true), because handled(true) drops the remaining parts";
 
     /** Continues a cure that takes away the consumer's own way to get rid of a bad item. */
@@ -372,8 +373,7 @@ public final class ConsumerTable {
                 goesOn && row.has("onConsumeFailed"),
                 FindingId.SQL_CONSUME_FAILED,
                 "marks the row",
-                "Remove onConsumeFailed" + BAD_INPUT
-                        + ". A row needs convertBodyTo(String.class) before it is written");
+                "Remove onConsumeFailed" + BAD_INPUT);
         row.losesIf(
                 goesOn && row.has("onConsumeBatchComplete") && !row.has("onConsume"),
                 FindingId.SQL_BATCH_COMPLETE,
