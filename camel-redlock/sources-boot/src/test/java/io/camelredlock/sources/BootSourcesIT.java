@@ -2,6 +2,7 @@
 package io.camelredlock.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,6 +37,16 @@ final class BootSourcesIT {
         return rows().stream().filter(row -> row.scheme().equals("jms")).toList();
     }
 
+    static List<Row> rowsWithClientId() throws IOException {
+        return jmsRows().stream().filter(row -> row.uri().contains("clientId=")).toList();
+    }
+
+    static List<Row> rowsWithoutClientId() throws IOException {
+        return jmsRows().stream()
+                .filter(row -> !row.uri().contains("clientId="))
+                .toList();
+    }
+
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("rows")
     void theRouteDoesWhatItsRowSays(Row row, @TempDir Path folder) throws Exception {
@@ -47,7 +58,7 @@ final class BootSourcesIT {
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("jmsRows")
+    @MethodSource("rowsWithoutClientId")
     void alsoWithThePool(Row row, @TempDir Path folder) throws Exception {
         try (Source source = Servers.start(row, folder)) {
             new Rehearsal(new SpringBoot(), row, source, POOL).verify(row + " with the pool");
@@ -66,6 +77,29 @@ final class BootSourcesIT {
             rehearsal.verify(row + " with a database");
 
             assertThat(table.items()).containsAll(rehearsal.stored());
+        }
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("rowsWithClientId")
+    void withTheCacheTheRouteNeverSubscribes(Row row, @TempDir Path folder) throws Exception {
+        try (Source source = Servers.start(row, folder)) {
+            Rehearsal rehearsal = new Rehearsal(new SpringBoot(), row.without("On Spring Boot, set"), source);
+
+            assertThatThrownBy(rehearsal.orderlyDrill()::run).hasMessageContaining("Nothing arrived");
+            assertThat(rehearsal.stored()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("rowsWithClientId")
+    void withThePoolTheNextLeaderGetsNothing(Row row, @TempDir Path folder) throws Exception {
+        try (Source source = Servers.start(row, folder)) {
+            Rehearsal rehearsal = new Rehearsal(new SpringBoot(), row, source, POOL);
+
+            assertThatThrownBy(rehearsal.orderlyDrill()::run)
+                    .hasMessageContaining("no change: ok")
+                    .hasMessageFindingMatch("new leader: [^\\n]*STANDSTILL");
         }
     }
 }

@@ -60,7 +60,7 @@ final class Rehearsal {
         Thread.currentThread().setName(name); // tells the drills apart in the log
         assertThat(findings()).map(RouteFinding::id).isEqualTo(row.acknowledged());
 
-        Report report = drill().run();
+        Report report = orderlyDrill().lostLeases().crashes(application::launch).run();
 
         System.out.println(name + "\n" + report);
         // A row that admits a loss between two leaders admits none of running work.
@@ -87,10 +87,9 @@ final class Rehearsal {
         return application.findings();
     }
 
-    LeaderChangeDrill drill() {
+    /** Returns the drill without lost leases and the crash. */
+    LeaderChangeDrill orderlyDrill() {
         LeaderChangeDrill drill = new LeaderChangeDrill(this::start, source::send, this::stored)
-                .lostLeases()
-                .crashes(application::launch)
                 .patience(LONG_PATIENCE.plus(row.admittedWait()));
         for (Fault fault : Fault.values()) {
             for (Event event : Event.values()) {
