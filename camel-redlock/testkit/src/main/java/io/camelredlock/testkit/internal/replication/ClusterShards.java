@@ -38,7 +38,7 @@ public final class ClusterShards extends Shards {
 
     @Override
     public void start(int shards, ServerSettings settings) {
-        if (RedisBinary.isVersion6()) {
+        if (RedisBinary.isBefore7()) {
             throw Unavailable.because("the test kit needs Redis 7 or later to start a cluster");
         }
         startServers(

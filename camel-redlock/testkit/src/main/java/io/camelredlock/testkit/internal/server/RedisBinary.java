@@ -45,7 +45,7 @@ public final class RedisBinary {
     }
 
     /** Whether the program is older than Redis 7, and so lacks some options. */
-    static boolean isBefore7() {
+    public static boolean isBefore7() {
         return System.getProperty(GIVEN) == null ? isWindowsPort() : isBefore7(path());
     }
 
