@@ -54,6 +54,8 @@ public final class FindingCases {
             early-acknowledgement | *jms:a?asyncConsumer=true&[>TRANSACTED]
             early-acknowledgement | *jms:a?[>TRANSACTED]
             jms-topic-not-durable | *jms:topic:a?TRANSACTED[>&clientId=b&durableSubscriptionName=c] | Set clientId and durableSubscriptionName
+            jms-topic-not-durable | *jms:topic:a?TRANSACTED&[>subscriptionShared=true&subscriptionDurable=true&subscriptionName=NAME]
+            jms-topic-not-durable | *jms:topic:b?TRANSACTED[>&clientId=b&durableSubscriptionName=c] | spring.jms.cache.enabled=false
             queue-in-memory | *[seda:a>jms:a?TRANSACTED] | jms: with TRANSACTED
             kafka-skips-record | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS&EARLIEST]
             kafka-repeats-poll | *kafka:a?groupId=b&[>breakOnFirstError=true&COMMITS&EARLIEST]

@@ -217,8 +217,11 @@ public final class ConsumerTable {
                 !isDurable && TOPIC.matcher(row.uri).matches() && !row.spells("durable=true"), // an option of sjms2:
                 FindingId.JMS_TOPIC_NOT_DURABLE,
                 "reads a JMS topic without a durable subscription, so all that is sent between two leaders is lost",
-                "Set clientId and durableSubscriptionName, to the same values on all members. If only live messages"
-                        + " matter, acknowledge this finding");
+                "Set clientId and durableSubscriptionName, to the same values on all members. The connections must be neither"
+                        + " cached nor pooled, so on Spring Boot set spring.jms.cache.enabled=false, which slows down each send."
+                        + " For a new subscription of jms: on a broker with JMS 2.0, you can keep a cache or pool with"
+                        + " subscriptionShared=true&subscriptionDurable=true&subscriptionName=NAME instead."
+                        + " If only live messages matter, acknowledge this finding");
     }
 
     /**
