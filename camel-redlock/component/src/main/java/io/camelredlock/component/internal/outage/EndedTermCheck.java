@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A step that fails after the term also counts as refused. camel-master interrupts the steps of a former leader, and
  * an error handler could not tell the result from bad input. {@link StoppedStepCheck} adds the failures between the steps.
  * Once a part is refused, its item fails after its present step, whatever a strategy has made of the failure.
+ * So does an item whose acknowledgement could destroy another one, because its consumer has stopped.
  */
 public final class EndedTermCheck {
 
@@ -107,7 +108,7 @@ public final class EndedTermCheck {
             return null;
         }
         return done -> {
-            boolean isCutShort = mayLackWork(exchange, source) ? term.refuses() : term.lacksPartOf(exchange);
+            boolean isCutShort = failsIfLate(exchange, source) ? term.refuses() : term.lacksPartOf(exchange);
             if (isCutShort && exchange.getException(LeadershipLostException.class) == null) {
                 term.fail(exchange);
             }
@@ -116,8 +117,8 @@ public final class EndedTermCheck {
     }
 
     /** A step that has succeeded may have finished its item, so it fails only where no finding says that the item could be lost. */
-    private boolean mayLackWork(Exchange exchange, SourceRoute source) {
-        boolean mayHideLoss = hidesSends || (hasRecipients && mayHaveHandledInterrupt(exchange));
+    private boolean failsIfLate(Exchange exchange, SourceRoute source) {
+        boolean mayHideLoss = hidesSends || source.harmsIfLate || (hasRecipients && mayHaveHandledInterrupt(exchange));
         return exchange.isFailed() || (mayHideLoss && source.outlook.warnings().isEmpty());
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.core.Ticker;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
@@ -15,10 +17,14 @@ final class SourceRoute {
     final ExchangeTerms terms;
     final Redelivery afterLostLock;
 
+    /** Only camel-master stops a consumer while its item runs. A route policy waits for the item. */
+    final boolean harmsIfLate;
+
     SourceRoute(Route route, RouteOutageRisks outlook, Redelivery afterLostLock) {
         this.afterLostLock = afterLostLock;
         this.route = route;
         this.outlook = outlook;
+        this.harmsIfLate = outlook.consumer().has(Trait.HARMS_IF_LATE) && RouteNamespaces.isMaster(route);
         this.origins = new OriginTracer(route.getRouteId());
         this.terms = new ExchangeTerms(route, outlook);
     }

@@ -30,6 +30,8 @@ public record ConsumerProfile(
         CAN_WAIT,
         /** A failed item comes again, even if the consumer has closed meanwhile. */
         REDELIVERS,
+        /** If it acknowledges an item after its stop, it may destroy another one. */
+        HARMS_IF_LATE,
         /** The consumer's queue is in this JVM. */
         IN_MEMORY,
         /** If the consumer's thread is freed, the consumer receives an unfinished item a second time. */
