@@ -15,6 +15,7 @@ import org.apache.camel.Route;
 import org.apache.camel.support.service.ServiceHelper;
 import org.apache.camel.support.task.Tasks;
 import org.apache.camel.support.task.budget.Budgets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leadership under which a route works.
@@ -30,6 +31,7 @@ public record RouteLeadership(String namespace, Supplier<OptionalLong> token) {
     /** Records that the route works under this leadership. A route policy calls this before the route starts. */
     public void attachTo(Route route) {
         route.getProperties().put(OF_POLICY, this);
+        DebeziumRefusal.attachTo(route, namespace);
     }
 
     static boolean hasPolicy(Route route) {
@@ -60,15 +62,21 @@ public record RouteLeadership(String namespace, Supplier<OptionalLong> token) {
                 && ConsumerTable.profileOf(route.getEndpoint()).has(Trait.CAN_WAIT)) {
             Object consumer =
                     RouteNamespaces.isMaster(route) ? MasterRouteShutdown.delegateOf(route) : route.getConsumer();
-            Tasks.foregroundTask()
-                    .withName("RedlockRefusal")
-                    .withBudget(Budgets.iterationBudget()
-                            .withInterval(LOOK)
-                            .withMaxIterations(MOST_LOOKS)
-                            .build())
-                    .build()
-                    .run(route.getCamelContext(), () -> !ServiceHelper.isStarted(consumer));
+            awaitStop(route, consumer);
         }
+    }
+
+    /** Waits for some seconds at most, and returns whether the stop of the consumer has begun. */
+    static boolean awaitStop(Route route, @Nullable Object consumer) {
+        Tasks.foregroundTask()
+                .withName("RedlockRefusal")
+                .withBudget(Budgets.iterationBudget()
+                        .withInterval(LOOK)
+                        .withMaxIterations(MOST_LOOKS)
+                        .build())
+                .build()
+                .run(route.getCamelContext(), () -> !ServiceHelper.isStarted(consumer));
+        return !ServiceHelper.isStarted(consumer);
     }
 
     @Override
