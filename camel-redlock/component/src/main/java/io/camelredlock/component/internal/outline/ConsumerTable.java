@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.outline;
 
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.CAN_WAIT;
+import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.HARMS_IF_LATE;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.IN_MEMORY;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.ONE_MESSAGE_PER_TRANSACTION;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.OPENS_DATABASE;
@@ -393,7 +394,9 @@ public final class ConsumerTable {
                         "Mark the row in the last step instead");
     }
 
+    /** The stop of an IMAP consumer expunges the finished mails, which renumbers the others. POP3 finds a mail by its id. */
     private static void mail(ConsumerRow row) {
+        row.addIf((row.is("delete", true) || row.has("moveTo")) && !row.uri.startsWith("pop3"), HARMS_IF_LATE);
         row.add(CAN_WAIT, REDELIVERS)
                 .losesIf(
                         row.is("peek", false) && !row.is("unseen", false),

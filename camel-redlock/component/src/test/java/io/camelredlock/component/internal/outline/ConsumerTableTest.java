@@ -62,6 +62,9 @@ class ConsumerTableTest {
             mybatis:a | CAN_WAIT ||
             mybatis:a?onConsume=b | CAN_WAIT || in the last step
             imap:a | CAN_WAIT REDELIVERS ||
+            imap:a?delete=true | CAN_WAIT REDELIVERS HARMS_IF_LATE ||
+            imaps:a?moveTo=b | CAN_WAIT REDELIVERS HARMS_IF_LATE ||
+            pop3:a?delete=true | CAN_WAIT REDELIVERS ||
             imap:a?peek=false | CAN_WAIT || Remove peek
             imap:a?peek=false&unseen=false | CAN_WAIT REDELIVERS ||
             aws2-sqs:a | CAN_WAIT REDELIVERS RECEIVES_COPIES | 30 |
