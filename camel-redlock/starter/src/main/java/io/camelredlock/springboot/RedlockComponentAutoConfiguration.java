@@ -52,7 +52,8 @@ final class RedlockComponentAutoConfiguration {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                if (bean instanceof CamelContext context) {
+                if (bean instanceof CamelContext context
+                        && context.getCamelContextExtension() != null) { // a mock has none
                     ThreadOrigin.of(context);
                 }
                 return bean;

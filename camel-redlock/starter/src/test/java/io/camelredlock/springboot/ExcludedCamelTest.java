@@ -3,16 +3,19 @@ package io.camelredlock.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -48,6 +51,19 @@ final class ExcludedCamelTest {
             assertThat(spring.getBeanNamesForType(CamelContext.class)).isEmpty();
             assertThat(health.get("").json()).containsEntry("status", "UP");
             assertThat(health.get("/readiness").json()).containsEntry("status", "UP");
+        }
+    }
+
+    @Test
+    void aMockMayStandForCamel() {
+        CamelContext camel = mock(CamelContext.class);
+
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties("camel.cluster.redlock.enabled=false")
+                .initializers((GenericApplicationContext beans) -> beans.registerBean(CamelContext.class, () -> camel))
+                .run()) {
+            assertThat(context.getBean(CamelContext.class)).isSameAs(camel);
         }
     }
 

@@ -126,8 +126,8 @@ final class SpringSecurityIT {
         private static void answer(Exchange exchange) {
             Authentication user = SecurityContextHolder.getContext().getAuthentication();
             ClassLoader loader = Thread.currentThread().getContextClassLoader();
-            boolean isOfApplication =
-                    exchange.getContext().getApplicationContextClassLoader().equals(loader);
+            ClassLoader own = exchange.getContext().getApplicationContextClassLoader();
+            boolean isOfApplication = own.equals(loader) || own.equals(loader.getParent()); // Tomcat adds a child
             exchange.getMessage()
                     .setBody((user == null ? "nobody" : user.getName()) + " in " + STAGE.get() + ", with "
                             + (isOfApplication ? "the application's class loader" : loader.getClass()));

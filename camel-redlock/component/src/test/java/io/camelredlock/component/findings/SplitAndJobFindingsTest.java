@@ -152,7 +152,10 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
 
         assertThat(findingsOf(r -> {
                     r.from("quartz:sales?cron=0+0+3+*+*+?").routeId("original").to("redlock:report" + TICK);
-                    r.from("timer:stock").routeId("copy").to("redlock:report" + TICK + "&period=1h");
+                    r.from("timer:stock")
+                            .routeId("copy")
+                            .to("redlock:report" + TICK + "&period=1h")
+                            .process(tick -> {});
                     r.from("scheduler:a").routeId("calls").to("direct:report");
                     r.from("direct:report").to("redlock:report" + TICK);
                     r.from("timer:b").routeId("label-1").to("redlock:one" + TICK + "&lockName=export");
@@ -162,6 +165,9 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
                     for (String id : List.of("d", "e")) {
                         r.from("timer:once-" + id).to("direct:once");
                         r.from("timer:computed-" + id).to("redlock:tenants" + TICK + "&lockName=${header.tenant}");
+                        r.from("timer:processor-" + id)
+                                .process(tick -> tick.getMessage().setHeader(RedlockConstants.OVERRIDE_RESOURCE, id))
+                                .to("redlock:report" + TICK);
                         r.from("timer:lock-" + id).to("redlock:report");
                         r.from("timer:header-" + id)
                                 .setHeader(RedlockConstants.OVERRIDE_RESOURCE, r.constant(id))

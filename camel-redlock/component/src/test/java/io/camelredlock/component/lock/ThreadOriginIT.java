@@ -34,6 +34,7 @@ import org.apache.camel.spi.ComponentCustomizer;
 import org.apache.camel.support.DefaultConsumer;
 import org.apache.camel.support.DefaultEndpoint;
 import org.apache.camel.support.DefaultThreadPoolFactory;
+import org.apache.camel.util.concurrent.CamelThreadFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -285,22 +286,56 @@ final class ThreadOriginIT {
         assertThat(atStop).succeedsWithin(PATIENCE).isEqualTo(ORIGIN);
     }
 
+    /** A plugin that adds its route to a running context needs its own classes after the lock. */
     @Test
-    void theContextClassLoaderIsThatOfTheApplicationAndNotOfACaller() throws Exception {
-        try (URLClassLoader ofApplication = newLoader();
-                URLClassLoader ofRequest = newLoader()) {
-            camel.setApplicationContextClassLoader(ofApplication);
+    void theContextClassLoaderIsStillThatOfTheCaller() throws Exception {
+        try (URLClassLoader ofPlugin = newLoader()) {
             users.inProduction(camel::start);
 
             ClassLoader seen = Users.onNewThread(() -> {
-                Thread.currentThread().setContextClassLoader(ofRequest);
+                Thread.currentThread().setContextClassLoader(ofPlugin);
                 return CompletableFuture.supplyAsync(
                                 () -> Thread.currentThread().getContextClassLoader(), routeThreadsOf(camel))
                         .join();
             });
 
-            assertThat(seen).isSameAs(ofApplication);
+            assertThat(seen).isSameAs(ofPlugin);
         }
+    }
+
+    @Test
+    void aPoolFactoryMayReadTheNameOfCamelsThreadFactory() throws Exception {
+        camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
+            @Override
+            public ExecutorService newCachedThreadPool(ThreadFactory threads) {
+                assertThat(((CamelThreadFactory) threads).getName()).isNotEmpty();
+                return super.newCachedThreadPool(threads);
+            }
+        });
+        addRouteWithDynamicLock("timeout=60s");
+        users.inProduction(camel::start);
+
+        assertThatCallsSee(ORIGIN);
+    }
+
+    /** Like the lambda of a class that starts Camel in its static initializer, this listener runs on no other thread meanwhile. */
+    @Test
+    void theStartWaitsForNoOtherThreadToRunAListener() throws Exception {
+        Object initializer = new Object();
+        camel.getExecutorServiceManager().addThreadFactoryListener((source, factory) -> task -> {
+            synchronized (initializer) {
+                return factory.newThread(task);
+            }
+        });
+        addService();
+        RouteBuilder.addRoutes(camel, r -> r.from("master:orders:timer:tick").log("tick"));
+
+        assertThat(CompletableFuture.runAsync(() -> {
+                    synchronized (initializer) {
+                        camel.start();
+                    }
+                }))
+                .succeedsWithin(PATIENCE);
     }
 
     private URLClassLoader newLoader() {

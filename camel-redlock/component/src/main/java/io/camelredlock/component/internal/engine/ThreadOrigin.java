@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.engine;
 
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
@@ -25,9 +26,12 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
     private volatile @Nullable ThreadParent parent;
 
     /** The id of the thread that sets the context up, or -1. Unlike the thread, it may be part of a native image. */
-    private long setUpThread;
+    private volatile long setUpThread;
 
-    private boolean isFixed;
+    /** The id of the thread that first started the context, or -1 before that start and after the first stop. */
+    private volatile long startThread = -1;
+
+    private volatile boolean isFixed;
 
     private ThreadOrigin(CamelContext context) {
         this.context = context;
@@ -62,18 +66,38 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
     @Override
     public void onContextStarted(CamelContext started) {
         fixAtCurrentThread();
+        setUpThread = -1;
     }
 
     /** If we met the context too late for both events, its restart must not count as the first start. */
     @Override
     public synchronized void onContextStopping(CamelContext stopping) {
         isFixed |= !stopping.isStopped();
+        if (isFixed) {
+            setUpThread = -1;
+            startThread = -1;
+        }
     }
 
     private synchronized void fixAtCurrentThread() {
         if (!isFixed) {
             isFixed = true;
+            startThread = Thread.currentThread().getId();
+            setUpThread = startThread;
             parent = ThreadParent.likeCurrentThread();
+        }
+    }
+
+    /** Runs the work of another listener of the start's end, which Camel may call after ours. */
+    public void finishStart(Runnable work) {
+        long before = setUpThread;
+        if (startThread == Thread.currentThread().getId()) {
+            setUpThread = startThread;
+        }
+        try {
+            work.run();
+        } finally {
+            setUpThread = before;
         }
     }
 
@@ -90,10 +114,7 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
     }
 
     private synchronized ThreadParent parentWithoutValues() {
-        ClassLoader ofApplication = context.getApplicationContextClassLoader();
-        ClassLoader loader =
-                ofApplication != null ? ofApplication : Thread.currentThread().getContextClassLoader();
-        ThreadParent known = Objects.requireNonNullElseGet(parent, () -> ThreadParent.withoutValues(loader));
+        ThreadParent known = Objects.requireNonNullElseGet(parent, ThreadParent::withoutValues);
         parent = known;
         return known;
     }
@@ -104,7 +125,12 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
     }
 
     ThreadFactory around(ThreadFactory factory) {
-        return new OriginThreadFactory(factory, this::parent);
+        return new OriginThreadFactory(factory, this::parent, this::isInFirstStart);
+    }
+
+    private boolean isInFirstStart() {
+        return setUpThread == Thread.currentThread().getId()
+                && (isFixed || context.getStatus().isStarting());
     }
 
     /**
@@ -118,6 +144,13 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
                         asking.compareAndSet(Thread.currentThread(), null) ? around(factory) : factory);
         try {
             return ofCamel.get();
+        } catch (ClassCastException expectsCamelsFactory) {
+            // The application's ThreadPoolFactory reads the pool's name from the factory of threads.
+            P pool = ofCamel.get();
+            if (pool instanceof ThreadPoolExecutor plain) {
+                plain.setThreadFactory(around(plain.getThreadFactory()));
+            }
+            return pool;
         } finally {
             asking.set(null);
         }

@@ -5,7 +5,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.apache.camel.RuntimeCamelException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps what one thread would pass on to its children, and constructs threads in its place. Java copies the inheritable
@@ -17,42 +16,46 @@ final class ThreadParent {
     private Thread keeper;
     private Runnable job = () -> {};
 
-    private ThreadParent(boolean inherits, @Nullable ClassLoader loader) {
-        keeper = newKeeper(inherits, loader);
+    private ThreadParent(boolean inherits) {
+        keeper = newKeeper(inherits);
     }
 
     static ThreadParent likeCurrentThread() {
-        return new ThreadParent(true, Thread.currentThread().getContextClassLoader());
+        return new ThreadParent(true);
     }
 
-    static ThreadParent withoutValues(@Nullable ClassLoader loader) {
-        return new ThreadParent(false, loader);
+    static ThreadParent withoutValues() {
+        return new ThreadParent(false);
     }
 
     /** Runs the constructor on the keeper. If the JVM cannot start that thread, this throws, and a later call tries again. */
-    synchronized <T> T construct(Callable<T> constructor) {
-        Thread used = keeper;
-        ClassLoader loader = used.getContextClassLoader();
-        FutureTask<T> constructed = new FutureTask<>(() -> {
-            keeper = newKeeper(true, loader);
-            return constructor.call();
-        });
-        job = constructed;
-        used.start();
+    <T> T construct(Callable<T> constructor) {
+        FutureTask<T> constructed = new FutureTask<>(constructor);
+        startKeeperWith(constructed);
+        return awaitUninterruptibly(constructed);
+    }
+
+    /** Waits only for the successor. The constructor may be the application's, which must not hold up the threads for Redis. */
+    private synchronized void startKeeperWith(Runnable work) {
+        FutureTask<Thread> successor = new FutureTask<>(() -> newKeeper(true));
+        job = () -> {
+            successor.run();
+            work.run();
+        };
+        keeper.start();
         try {
-            return awaitUninterruptibly(constructed);
+            keeper = awaitUninterruptibly(successor);
+        } catch (RuntimeException | Error notCopied) {
+            keeper = newKeeper(false); // we must still get threads
+            throw notCopied;
         } finally {
             job = () -> {};
-            if (keeper == used) {
-                keeper = newKeeper(false, loader); // the values could not be copied, and we must still get threads
-            }
         }
     }
 
-    private Thread newKeeper(boolean inherits, @Nullable ClassLoader loader) {
+    private Thread newKeeper(boolean inherits) {
         Thread thread = new Thread(null, () -> job.run(), "RedlockThreadParent", 0, inherits);
         thread.setDaemon(true);
-        thread.setContextClassLoader(loader);
         return thread;
     }
 

@@ -55,7 +55,11 @@ final class SharedJobNames {
 
     private static boolean schedulesFixedNames(RouteOutline outline) {
         return EndpointInspector.isOf(outline.route().getEndpoint(), "quartz", "cron", "timer", "scheduler")
-                && !RENAMES.findsFrom(outline.root());
+                && !RENAMES.findsFrom(outline.root())
+                && outline.root()
+                        .nested()
+                        .takeWhile(step -> step.is("route") || !StepSearch.TICKS.findsFrom(step))
+                        .noneMatch(step -> step.is("setHeaders", "process", "bean")); // these may set the header too
     }
 
     private static Risk riskOf(StepUris.Job job, Route rival) {

@@ -17,8 +17,8 @@ final class OriginThreadFactoryTest {
     private final AtomicBoolean failsToCopy = new AtomicBoolean();
     private final AtomicBoolean failsToConstruct = new AtomicBoolean();
     private final List<String> constructedOn = new CopyOnWriteArrayList<>();
-    private final AtomicReference<ThreadParent> parent = new AtomicReference<>(ThreadParent.withoutValues(null));
-    private final ThreadFactory threads = new OriginThreadFactory(this::construct, parent::getAcquire);
+    private final AtomicReference<ThreadParent> parent = new AtomicReference<>(ThreadParent.withoutValues());
+    private final ThreadFactory threads = new OriginThreadFactory(this::construct, parent::getAcquire, () -> false);
     private final InheritableThreadLocal<String> value = new InheritableThreadLocal<>() {
         @Override
         protected String initialValue() {
