@@ -10,10 +10,13 @@ import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -133,6 +136,34 @@ final class DebeziumRefusalIT {
         assertThat(lost()).isEmpty();
     }
 
+    /** An open transaction holds up the creation of the slot, and Debezium refuses to stop an engine that is starting. */
+    @Test
+    void anEngineThatOutlivesItsTermEndsAtItsFirstRow() throws Exception {
+        DriverManagerDataSource database = new DriverManagerDataSource(table.url());
+        try (Connection open = database.getConnection();
+                Statement insert = open.createStatement()) {
+            open.setAutoCommit(false);
+            insert.execute("insert into orders values (" + ++last + ")");
+            startWithoutRows("");
+            await("the creation of the slot")
+                    .atMost(PATIENCE)
+                    .until(() -> !new JdbcTemplate(database)
+                            .queryForList("select slot_name from pg_replication_slots")
+                            .isEmpty());
+            links.cut();
+            await("the failed stop")
+                    .atMost(PATIENCE)
+                    .until(() -> MasterRouteShutdown.delegateOf(member.context.getRoute("changes")) == null);
+            open.commit();
+        }
+        assertThat(refused).succeedsWithin(PATIENCE);
+
+        links.heal();
+        passRow();
+
+        assertThat(lost()).isEmpty();
+    }
+
     private void holdListenersUntil(CompletableFuture<Void> end) {
         for (int i = 0; i < LISTENER_THREADS; i++) {
             viewsOf(member.service).member().engine().listeners().execute(end::join);
@@ -182,6 +213,12 @@ final class DebeziumRefusalIT {
     }
 
     private void start(String options) throws Exception {
+        startWithoutRows(options);
+        passRow();
+        passRow(); // the first row may be part of Debezium's snapshot
+    }
+
+    private void startWithoutRows(String options) throws Exception {
         // Engines of one prefix wait for each other's MBeans in a JVM.
         String uri = "master:orders:" + Row.of("Debezium").uri().replace("=shop", "=" + name) + options;
         member.context.getExecutorServiceManager().setThreadNamePattern(name + " #name#");
@@ -200,8 +237,6 @@ final class DebeziumRefusalIT {
             r.from("direct:work").process(this::store);
         }));
         member.start();
-        passRow();
-        passRow(); // the first row may be part of Debezium's snapshot
     }
 
     private void store(Exchange change) throws LeadershipLostException {

@@ -172,6 +172,26 @@ final class ThreadOriginIT {
         assertThatCallsSee(ORIGIN);
     }
 
+    /** Shows what src-docs/reference/known-issues.md admits, and its advice. */
+    @Test
+    void aPoolThatIgnoresCamelsThreadFactoryNeedsASynchronousStep() throws Exception {
+        camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
+            @Override
+            public ExecutorService newCachedThreadPool(ThreadFactory ignored) {
+                return Executors.newCachedThreadPool();
+            }
+        });
+        addRouteWithDynamicLock("timeout=60s");
+        RouteBuilder.addRoutes(
+                camel,
+                r -> r.from("direct:synchronous").to(LOCK + "&synchronous=true").setBody(any -> users.seen()));
+        users.inProduction(camel::start);
+        users.as("ann", () -> seenOn(routeThreadsOf(camel)));
+
+        assertThat(users.call(camel, "direct:order")).contains("ann in no stage");
+        assertThat(users.call(camel, "direct:synchronous")).hasSize(20).allMatch(seen -> seen.startsWith("user-"));
+    }
+
     @Test
     void aValueThatIsSetAfterTheStartNeedsASynchronousStep() throws Exception {
         addRouteWithDynamicLock("timeout=60s");
