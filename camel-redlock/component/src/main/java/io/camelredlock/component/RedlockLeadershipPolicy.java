@@ -74,7 +74,7 @@ public class RedlockLeadershipPolicy extends RoutePolicySupport implements Camel
     @Metadata(
             description =
                     "How long the route may be busy without finishing an exchange before its leader gives the namespace up:"
-                            + " at least 1 s, or 0 for ever. The hung exchange may go on beside the next leader.",
+                            + " at least 1 s, or 0 for ever. The hung exchange may go on at the same time as the next leader.",
             javaType = "java.time.Duration",
             defaultValue = "0")
     private long resignWhenStuck;

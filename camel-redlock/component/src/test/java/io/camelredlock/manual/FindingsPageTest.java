@@ -16,9 +16,9 @@ final class FindingsPageTest {
             Stream.of(FindingId.values()).map(FindingId::toString).toList();
 
     @Test
-    void eachIdHasOneSectionWithAHarmAndACure() {
+    void eachIdHasOneSectionWithAHarmAndAFix() {
         assertThat(ManualPage.of("src-docs/reference/findings.md")
-                        .find("(?m)^### `(.+)`\\n\\n(?:.+\\n)+\\n\\*\\*Cure:\\*\\* "))
+                        .find("(?m)^### `(.+)`\\n\\n(?:.+\\n)+\\n\\*\\*Fix:\\*\\* "))
                 .containsExactlyInAnyOrderElementsOf(IDS);
     }
 

@@ -143,9 +143,19 @@ final class PagesTest {
     }
 
     @Test
-    void readmeLinksEveryPageForUsers() {
-        assertThat(Repository.read(Repository.ROOT.resolve("README.md")))
-                .contains(ManualPage.forUsers().map(page -> "(" + page).toList());
+    void theIndexLinksEveryPageForUsers() {
+        assertThat(ManualPage.of("src-docs/README.md").text())
+                .contains(ManualPage.forUsers()
+                        .map(page -> page.toString().replace("src-docs/", "("))
+                        .filter(link -> !link.equals("(README.md"))
+                        .toList());
+    }
+
+    @Test
+    void theReadmeLeavesMostLinksToTheIndex() {
+        assertThat(ManualPage.of("README.md").find("]\\(([^)]+)\\)"))
+                .contains("src-docs/README.md")
+                .hasSizeLessThanOrEqualTo(40);
     }
 
     @Test

@@ -15,7 +15,7 @@ enum AcceptedException {
     OPEN_GROUPS("an aggregator in memory, without `forceCompletionOnStop` or `completeAllOnStop`"),
     GROUPS_AT_SUSPENSION("an aggregator in memory under `ClusteredRoutePolicy`, when the context is suspended"),
     LATE_ACKNOWLEDGEMENT("a poller acknowledges after its exchange has left the route"),
-    BESIDE_REDLOCK_ROUTE("such a poller beside a route from `redlock:`"),
+    BESIDE_REDLOCK_ROUTE("such a poller together with a route from `redlock:`"),
     NOT_SUSPENDABLE("a consumer that Camel cannot suspend");
 
     /** The first cell of the row. */

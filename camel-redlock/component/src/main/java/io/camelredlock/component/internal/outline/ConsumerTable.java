@@ -194,11 +194,9 @@ public final class ConsumerTable {
         String cure = manager != null || row.is("asyncConsumer", true)
                 ? "Set " + TRANSACTED
                         + ". A request that joins this transaction gets no reply, so send it through another connection factory"
-                : "If the route waits for a reply over JMS, which a transaction would hold up, set"
-                        + " acknowledgementModeName=CLIENT_ACKNOWLEDGE on the consumer. Its sends can then repeat, and on Artemis it needs"
-                        + " a handler for bad messages and connections that are neither pooled nor cached. Set "
-                        + TRANSACTED
-                        + " of any other route, and give the broker a dead letter queue";
+                : "Set " + TRANSACTED
+                        + ", and give the broker a dead letter queue. If the route waits for a JMS reply, which a transaction"
+                        + " would hold up, set acknowledgementModeName=CLIENT_ACKNOWLEDGE instead, and read its limits on the manual's page Findings";
         broker(row, acknowledgesLate, row.is("subscriptionDurable", true), cure);
     }
 

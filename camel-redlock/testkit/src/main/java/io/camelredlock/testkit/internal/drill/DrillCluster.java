@@ -81,7 +81,8 @@ public final class DrillCluster implements AutoCloseable {
         require(
                 items.awaitPatiently(member::hasNamespace), // a route controller may start the routes later
                 "The member has no clustered route. Start its context with a RedlockClusterService,"
-                        + " and with a route behind master: or under a ClusteredRoutePolicy.");
+                        + " and with a route behind master: or under a ClusteredRoutePolicy."
+                        + " The drill cannot test a lock or a job, and those need no master:.");
         idsInThisJvm.addAll(member.ids());
         return member;
     }

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.component.RedlockConfiguration;
+import io.camelredlock.component.RedlockConfigurationConfigurer;
+import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.core.RedlockOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The manual states a default where the reader meets its effect. These statements must be those of the code. */
+final class StatedDefaultsTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring-boot", "quarkus", "camel-main", "first-job", "first-lock"})
+    void theFirstPagesSayHowLongTheFirstWaitLasts(String name) throws IOException {
+        long seconds = RedlockOptions.defaults().longestMaxTtl().toSeconds();
+
+        assertThat(page("start/" + name)).contains("for the first " + seconds + " s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start/first-lock", "guides/order-lock", "operate/production"})
+    void thePagesOnLocksSayWhenOneEnds(String name) throws Exception {
+        String ofAnnotation = (String) WithLock.class.getMethod("maxHold").getDefaultValue();
+        try (var camel = new DefaultCamelContext()) {
+            List<Duration> defaults = List.of(
+                    new RedlockConfigurationConfigurer().duration("maxHold", ofAnnotation),
+                    Duration.ofMillis(new RedlockPolicy().getMaxHold()),
+                    Duration.ofMillis(camel.getEndpoint("redlock:a", RedlockEndpoint.class)
+                            .getMaxHold()));
+
+            assertThat(page(name))
+                    .contains(defaults.stream()
+                            .map(time -> "ends after " + time.toMinutes() + " minutes")
+                            .toList());
+        }
+    }
+
+    @Test
+    void theTableOfUsualOptionsHasTheirDefaults() throws IOException {
+        RedlockConfiguration defaults = new RedlockConfiguration();
+
+        assertThat(page("redis/settings"))
+                .contains(
+                        "| `key-prefix` | `" + defaults.getKeyPrefix() + "` |",
+                        "| `ttl` | `" + defaults.getTtl() / 1000 + "s` |",
+                        "| `timeout` | `" + defaults.getTimeout() / 1000 + "s` |");
+    }
+
+    private static String page(String name) throws IOException {
+        return Files.readString(Path.of("../../src-docs", name + ".md"));
+    }
+}
