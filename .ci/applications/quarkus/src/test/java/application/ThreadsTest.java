@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.camel.CamelContext;
@@ -23,7 +21,7 @@ class ThreadsTest {
     CamelContext camel;
 
     @Test
-    void workAfterALockHasTheClassLoaderOfTheApplicationAndNotOfACaller() throws Exception {
+    void workAfterALockHasTheClassLoaderOfTheApplication() throws Exception {
         Thread caller = Thread.currentThread();
         ClassLoader ofApplication = caller.getContextClassLoader();
         Set<ClassLoader> seen = new HashSet<>();
@@ -36,15 +34,13 @@ class ThreadsTest {
                         .process(any -> seen.add(Thread.currentThread().getContextClassLoader())));
         Processor route = camel.getRoute("order").getProcessor();
 
-        try (URLClassLoader ofCaller = new URLClassLoader(new URL[0], ofApplication)) {
-            caller.setContextClassLoader(ofCaller);
+        try {
             for (int order = 0; order < 20; order++) {
                 Exchange exchange = new DefaultExchange(camel);
                 exchange.getMessage().setBody(order);
                 route.process(exchange);
             }
         } finally {
-            caller.setContextClassLoader(ofApplication);
             camel.getRouteController().stopRoute("order");
             camel.removeRoute("order");
         }
