@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
+import static io.camelredlock.core.harness.Patience.PATIENCE;
+import static org.awaitility.Awaitility.await;
+
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.RouteFinding;
@@ -15,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +47,10 @@ record Application(Platform platform, Row row, Map<String, String> properties, I
     private static final Duration ANSWER = Duration.ofMillis(100);
 
     private static final String STORED = "stored ";
+    private static final String STARTED = "started";
+
+    /** If the JVMs of all drills started at once, some would take longer than the drill waits. */
+    private static final Semaphore CORES = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
     /** Runs the member that {@link #launch} describes. */
     public static void main(String[] arguments) throws Exception {
@@ -55,10 +64,26 @@ record Application(Platform platform, Row row, Map<String, String> properties, I
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         IntConsumer print = item -> System.out.println(STORED + item);
         new Application(platform, Row.of(arguments[1]), properties, item -> {}, print).start(arguments[2]);
+        System.out.println(STARTED);
         System.in.transferTo(OutputStream.nullOutputStream());
     }
 
-    JvmProcess launch(String nodes) {
+    JvmProcess launch(String nodes) throws InterruptedException {
+        CORES.acquire();
+        try {
+            AtomicBoolean started = new AtomicBoolean();
+            JvmProcess member = launch(nodes, started);
+            await("the start of " + member)
+                    .atMost(PATIENCE.multipliedBy(3))
+                    .dontCatchUncaughtExceptions()
+                    .until(() -> started.get() || !member.isAlive());
+            return member;
+        } finally {
+            CORES.release();
+        }
+    }
+
+    private JvmProcess launch(String nodes, AtomicBoolean started) {
         Stream<String> names = Stream.of(platform.getClass().getName(), row.source(), nodes);
         Stream<String> pairs = properties.entrySet().stream().map(pair -> pair.getKey() + "=" + pair.getValue());
         return JvmProcess.of(Application.class)
@@ -67,6 +92,8 @@ record Application(Platform platform, Row row, Map<String, String> properties, I
                 .onLine(line -> {
                     if (line.startsWith(STORED)) {
                         stored.accept(Integer.parseInt(line.substring(STORED.length())));
+                    } else if (line.equals(STARTED)) {
+                        started.set(true);
                     }
                 })
                 .start();

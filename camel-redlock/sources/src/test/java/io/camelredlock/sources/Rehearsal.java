@@ -24,6 +24,9 @@ final class Rehearsal {
     /** Enough for a login on a busy machine, but less than the 45 s after which Kafka or Camel gives up on a consumer. */
     private static final Duration LONG_PATIENCE = Duration.ofSeconds(30);
 
+    /** The drill waits up to twice its patience for each loss, and some rows admit one at every event. */
+    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(15);
+
     private final Row row;
     private final Source source;
     private final Application application;
@@ -89,8 +92,9 @@ final class Rehearsal {
 
     /** Returns the drill without lost leases and the crash. */
     LeaderChangeDrill orderlyDrill() {
+        Duration patience = row.admitted(Fault.MISSING, Event.NEW_LEADER) > 0 ? SHORT_PATIENCE : LONG_PATIENCE;
         LeaderChangeDrill drill = new LeaderChangeDrill(this::start, source::send, this::stored)
-                .patience(LONG_PATIENCE.plus(row.admittedWait()));
+                .patience(patience.plus(row.admittedWait()));
         for (Fault fault : Fault.values()) {
             for (Event event : Event.values()) {
                 drill.tolerate(fault, event, row.admitted(fault, event));
