@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The engine over Jedis keeps the contract on every topology and backend, and with a minority of failed nodes. */
 final class RedlockContractIT {
 
-    private static RedisNodesExtension embedded(int nodes) {
+    static RedisNodesExtension embedded(int nodes) {
         return on(RedisBackend.EMBEDDED, nodes);
     }
 
