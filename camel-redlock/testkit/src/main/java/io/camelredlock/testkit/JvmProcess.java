@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
-import io.camelredlock.testkit.internal.server.Platform;
+import io.camelredlock.testkit.internal.server.OperatingSystem;
 import io.camelredlock.testkit.internal.server.ProcessGuard;
 import io.camelredlock.testkit.internal.server.Signals;
 import io.camelredlock.testkit.internal.server.TempFolder;
@@ -112,7 +112,7 @@ public final class JvmProcess implements AutoCloseable {
 
     /** Sends SIGTERM, so that the shutdown hooks run. Does not wait. */
     public void terminate() {
-        Platform.requireSignals("lets a JVM run its shutdown hooks");
+        OperatingSystem.requireSignals("lets a JVM run its shutdown hooks");
         process.toHandle().destroy();
     }
 
@@ -222,17 +222,18 @@ public final class JvmProcess implements AutoCloseable {
             String java = ProcessHandle.current().info().command().orElseThrow();
             List<String> inFile = new ArrayList<>(List.of("-cp", classPath));
             List<String> command = new ArrayList<>(List.of(java, "@" + file));
-            (Platform.IS_WINDOWS ? inFile : command).addAll(afterClassPath());
+            (OperatingSystem.IS_WINDOWS ? inFile : command).addAll(afterClassPath());
             String text = inFile.stream().map(Builder::quoted).collect(Collectors.joining("\n", "", "\n"));
             // The launcher of Windows reads the file in the system's code page.
-            Files.write(file, text.getBytes(Platform.IS_WINDOWS ? System.getProperty("native.encoding") : "UTF-8"));
+            Files.write(
+                    file, text.getBytes(OperatingSystem.IS_WINDOWS ? System.getProperty("native.encoding") : "UTF-8"));
             return command;
         }
 
         private List<String> afterClassPath() {
             List<String> words = new ArrayList<>(List.of(NO_COUNTER_FILE));
             words.addAll(WARNINGS_TO_STDERR);
-            words.addAll(Platform.IS_WINDOWS ? PRINT_UTF_8 : List.of());
+            words.addAll(OperatingSystem.IS_WINDOWS ? PRINT_UTF_8 : List.of());
             words.addAll(jvmOptions);
             words.add(mainClass);
             words.addAll(arguments);

@@ -66,8 +66,8 @@ public record ErrorReply(Concern concerns, boolean isIneligible, String reason) 
     private static final String NO_TIME = " (the script cannot run the 'time' command)";
 
     public static ErrorReply of(JedisDataException error) {
-        if (error instanceof Placeholders.RefusedPassword) {
-            return connection(of(String.valueOf(error.getMessage())).reason + Placeholders.HINT);
+        if (error instanceof UnresolvedPlaceholders.RefusedPassword) {
+            return connection(of(String.valueOf(error.getMessage())).reason + UnresolvedPlaceholders.HINT);
         }
         return error instanceof MissingPermission
                 ? node(NO_PERMISSION + error.getMessage())

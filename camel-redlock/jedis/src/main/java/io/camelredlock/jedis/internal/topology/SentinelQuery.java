@@ -8,8 +8,8 @@ import io.camelredlock.jedis.internal.connection.InfoReply;
 import io.camelredlock.jedis.internal.connection.MissingPermission;
 import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
-import io.camelredlock.jedis.internal.connection.Placeholders;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
+import io.camelredlock.jedis.internal.connection.UnresolvedPlaceholders;
 import io.camelredlock.jedis.internal.topology.SentinelView.Peer;
 import java.time.Duration;
 import java.util.List;
@@ -140,7 +140,7 @@ final class SentinelQuery implements WitnessPoller.Query<SentinelView> {
         if (message.startsWith("NOAUTH")) {
             String own = settings.jedis().sentinelPassword();
             return "authentication failed: check sentinelUsername and sentinelPassword"
-                    + Placeholders.hintFor(
+                    + UnresolvedPlaceholders.hintFor(
                             own.isEmpty() ? settings.credentials().latest().password() : own);
         }
         if (error instanceof MissingPermission) {

@@ -51,7 +51,7 @@ final class Leftovers {
             // Its guard is removing the folder, or it belongs to this JVM.
         } catch (IOException held) {
             // Windows refuses to open a file that another JVM is removing.
-            if (!Platform.IS_WINDOWS) {
+            if (!OperatingSystem.IS_WINDOWS) {
                 throw held;
             }
         }

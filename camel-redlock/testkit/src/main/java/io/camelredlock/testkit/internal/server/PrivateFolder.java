@@ -23,7 +23,7 @@ final class PrivateFolder {
     /** Creates the folder if necessary, and returns its real path. Refuses a folder of another user. */
     static Path at(Path folder) throws IOException {
         boolean isNew = !Files.isDirectory(folder);
-        if (isNew && Platform.IS_WINDOWS) {
+        if (isNew && OperatingSystem.IS_WINDOWS) {
             Files.createDirectories(folder);
         } else if (isNew) {
             Files.createDirectories(
@@ -31,10 +31,10 @@ final class PrivateFolder {
         }
         String user = System.getProperty("user.name");
         UserPrincipal owner = Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS);
-        if (!(Platform.IS_WINDOWS ? isOursOnWindows(folder, owner, user) : isOurs(owner, user))) {
+        if (!(OperatingSystem.IS_WINDOWS ? isOursOnWindows(folder, owner, user) : isOurs(owner, user))) {
             throw new IOException("it belongs to " + owner.getName() + ", not to " + user + ", so remove it");
         }
-        if (isNew && Platform.IS_WINDOWS) {
+        if (isNew && OperatingSystem.IS_WINDOWS) {
             admitOnly(owner, folder);
         }
         return folder.toRealPath();

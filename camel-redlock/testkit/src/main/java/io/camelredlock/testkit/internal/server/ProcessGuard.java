@@ -54,7 +54,7 @@ public final class ProcessGuard {
         owner = FileChannel.open(Leftovers.lockOf(folder), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                 .lock();
         Files.createDirectory(folder);
-        guard = Platform.IS_WINDOWS ? null : startShell(folder);
+        guard = OperatingSystem.IS_WINDOWS ? null : startShell(folder);
     }
 
     private static Path running(Path parent) throws IOException {

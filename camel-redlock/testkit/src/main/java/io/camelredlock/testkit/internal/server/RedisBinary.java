@@ -41,7 +41,7 @@ public final class RedisBinary {
 
     /** Whether embedded servers run the bundled {@link WindowsPort}. */
     public static boolean isWindowsPort() {
-        return Platform.IS_WINDOWS && System.getProperty(GIVEN) == null;
+        return OperatingSystem.IS_WINDOWS && System.getProperty(GIVEN) == null;
     }
 
     /** Whether the program is older than Redis 7, and so lacks some options. */
@@ -76,14 +76,14 @@ public final class RedisBinary {
     }
 
     private static boolean isReady(Path binary) throws IOException {
-        return Platform.IS_WINDOWS ? WindowsPort.isIntact(binary) : Files.isExecutable(binary);
+        return OperatingSystem.IS_WINDOWS ? WindowsPort.isIntact(binary) : Files.isExecutable(binary);
     }
 
     private static void extract(Path binary) throws IOException {
         String name = binary.getFileName().toString();
         Path unfinished = Files.createTempFile(binary.getParent(), name, ".new");
         try {
-            if (!Platform.IS_WINDOWS) {
+            if (!OperatingSystem.IS_WINDOWS) {
                 Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString("rwx------"));
             }
             if (!Files.isExecutable(unfinished)) {
@@ -112,11 +112,13 @@ public final class RedisBinary {
 
     /** Writes into the file, so that it keeps its permissions. */
     private static void copy(String name, Path file) throws IOException {
-        try (InputStream in =
-                        RedisBinary.class.getResourceAsStream(Platform.IS_WINDOWS ? WindowsPort.RESOURCE : "/" + name);
+        try (InputStream in = RedisBinary.class.getResourceAsStream(
+                        OperatingSystem.IS_WINDOWS ? WindowsPort.RESOURCE : "/" + name);
                 OutputStream out = Files.newOutputStream(file)) {
             if (in == null) {
-                String fix = Platform.IS_WINDOWS ? "build redlock-testkit with Maven" : "add org.signal:embedded-redis";
+                String fix = OperatingSystem.IS_WINDOWS
+                        ? "build redlock-testkit with Maven"
+                        : "add org.signal:embedded-redis";
                 String message = "no " + name + " on the class path; " + fix;
                 throw new UncheckedIOException(message, new IOException(message)); // Another folder would not help.
             }

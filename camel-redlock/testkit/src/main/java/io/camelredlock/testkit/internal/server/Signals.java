@@ -32,7 +32,7 @@ public final class Signals {
     }
 
     private static void send(String signal, long pid) {
-        Platform.requireSignals("freezes or thaws a process");
+        OperatingSystem.requireSignals("freezes or thaws a process");
         try {
             Process kill = new ProcessBuilder("/bin/sh", "-c", "kill -s \"$0\" \"$1\"", signal, Long.toString(pid))
                     .redirectErrorStream(true)

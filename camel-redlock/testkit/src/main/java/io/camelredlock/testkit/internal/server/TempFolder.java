@@ -71,7 +71,7 @@ public final class TempFolder {
         try {
             delete(folder);
         } catch (UncheckedIOException held) {
-            if (!Platform.IS_WINDOWS) {
+            if (!OperatingSystem.IS_WINDOWS) {
                 throw held;
             }
         }

@@ -11,9 +11,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * Tells of a placeholder that nobody has replaced in an option. It changes no value, because running members may work with that
  * very text. Stateless.
  */
-public final class Placeholders {
+public final class UnresolvedPlaceholders {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Placeholders.class);
+    private static final Logger LOG = LoggerFactory.getLogger(UnresolvedPlaceholders.class);
 
     /** The forms of Spring and Quarkus, of Spring's expressions, of Camel, and of Kubernetes. */
     private static final Pattern ANY = Pattern.compile("[$#]\\{.+}|\\{\\{.+}}|\\$\\(\\w+\\)");
@@ -21,7 +21,7 @@ public final class Placeholders {
     static final String HINT = ". The password looks like a placeholder that nobody has replaced: set its variable, and"
             + " write ${NAME} on Spring Boot or Quarkus, and {{env:NAME}} on Camel Main";
 
-    private Placeholders() {}
+    private UnresolvedPlaceholders() {}
 
     /** The server's refusal of a password that looks like a placeholder. */
     static final class RefusedPassword extends JedisDataException {

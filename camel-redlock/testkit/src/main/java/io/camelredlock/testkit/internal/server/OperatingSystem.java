@@ -4,11 +4,11 @@ package io.camelredlock.testkit.internal.server;
 import java.io.File;
 
 /** The operating system of this JVM. */
-public final class Platform {
+public final class OperatingSystem {
 
     public static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
-    private Platform() {}
+    private OperatingSystem() {}
 
     /** Skips the test on Windows. */
     public static void requireSignals(String purpose) {
