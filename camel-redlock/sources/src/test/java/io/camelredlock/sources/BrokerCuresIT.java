@@ -51,8 +51,8 @@ final class BrokerCuresIT {
         try (KafkaBroker kafka = KafkaBroker.withDefaults(server);
                 CureRun run = new CureRun(folder)) {
             kafka.create(List.of("orders"));
-            String uri = "kafka:orders?groupId=billing&brokers=" + kafka.address + "&breakOnFirstError=true&"
-                    + KafkaBroker.COMMITS_ITSELF;
+            String uri = "kafka:orders?groupId=billing&brokers=" + kafka.address
+                    + "&autoOffsetReset=earliest&breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF;
 
             run.sendingWith(item -> kafka.send("orders", item))
                     .start(r -> run.addWork(r.from("master:orders:" + uri).routePolicy(new RedlockLeadershipPolicy())))
