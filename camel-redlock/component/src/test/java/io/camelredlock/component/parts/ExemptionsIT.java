@@ -6,26 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.LeadershipLostException;
-import io.camelredlock.component.fixture.Journal;
-import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.core.LeaseLostException;
-import io.camelredlock.testkit.RedisNodes;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.Builder;
-import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.SplitDefinition;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,24 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The limits of the rule that an item fails as a whole. */
 @Tag("outages")
 @Tag("slow")
-@Tag("lengthy")
 @Execution(ExecutionMode.CONCURRENT)
-class ExemptionsIT {
-
-    private final RedisNodes redis = RedisNodes.start(1);
-    private final TestMember member = TestMember.of(redis, "a");
-    private final Journal journal = new Journal();
-    private final CompletableFuture<?> lost = new CompletableFuture<>();
-
-    @TempDir
-    Path inbox;
-
-    @AfterEach
-    void stop() {
-        lost.complete(null);
-        member.close();
-        redis.close();
-    }
+class ExemptionsIT extends OneItem {
 
     @Test
     void handlersRunAfterTheTermAndSeeItsEnd() throws Exception {
@@ -66,7 +40,7 @@ class ExemptionsIT {
 
         endTerm();
 
-        assertThat(journal.entries())
+        assertThat(entriesAtEnd())
                 .contains("finally", "handler", "ended with LeadershipLostException")
                 .doesNotContain("stored");
     }
@@ -79,7 +53,7 @@ class ExemptionsIT {
 
         endTerm();
 
-        assertThat(journal.entries()).contains("ended with RejectedExecutionException");
+        assertThat(entriesAtEnd()).contains("ended with RejectedExecutionException");
     }
 
     @Test
@@ -89,9 +63,7 @@ class ExemptionsIT {
             route.split(Builder.constant("1,2")).throwException(new RejectedExecutionException("The pool is full"));
         });
 
-        awaitEnd();
-
-        assertThat(journal.entries()).containsExactly("full", "full", "ended well");
+        assertThat(entriesAtEnd()).containsExactly("full", "full", "ended well");
     }
 
     @Test
@@ -108,7 +80,7 @@ class ExemptionsIT {
 
         endTerm();
 
-        assertThat(journal.entries()).contains("ended with LeadershipLostException");
+        assertThat(entriesAtEnd()).contains("ended with LeadershipLostException");
     }
 
     @Test
@@ -124,35 +96,29 @@ class ExemptionsIT {
 
         endTerm();
 
-        assertThat(journal.entries()).contains("ended well").doesNotContain("rolled back");
+        assertThat(entriesAtEnd()).contains("ended well").doesNotContain("rolled back");
     }
 
     @Test
     void aHandlerMayEndTheLossOfALock() throws Exception {
-        start("file:" + inbox, route -> {
+        start(route -> {
             route.onException(LeaseLostException.class).handled(true).process(journal.step("saved"));
             route.to("redlock:a")
                     .split(Builder.constant("1,2"), AggregationStrategies.groupedBody())
                     .process(this::loseLock);
         });
 
-        awaitEnd();
-
-        assertThat(journal.entries()).containsExactly("saved", "ended well");
+        assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
     }
 
     @Test
     void theLostLockOfOnePartFailsTheItem() throws Exception {
-        start(
-                "file:" + inbox,
-                route -> route.split(Builder.constant("1"), AggregationStrategies.useOriginal(false))
-                        .to("redlock:a?timeout=5s")
-                        .process(this::loseLock)
-                        .process(journal.step("stored")));
+        start(route -> route.split(Builder.constant("1"), AggregationStrategies.useOriginal(false))
+                .to("redlock:a?timeout=5s")
+                .process(this::loseLock)
+                .process(journal.step("stored")));
 
-        awaitEnd();
-
-        assertThat(journal.entries()).startsWith("ended with LeaseLostException");
+        assertThat(entriesAtEnd()).startsWith("ended with LeaseLostException");
     }
 
     @ParameterizedTest
@@ -166,7 +132,7 @@ class ExemptionsIT {
                 .onFallback()
                 .process(journal.step("saved"))));
         if (isTapped) {
-            start("file:" + inbox, route -> route.split(Builder.constant("1")).wireTap("direct:work"));
+            start(route -> route.split(Builder.constant("1")).wireTap("direct:work"));
         } else {
             start("timer:once?repeatCount=1", route -> route.to("direct:work"));
         }
@@ -178,65 +144,39 @@ class ExemptionsIT {
     @Test
     void theLostLockOfAQueuedCopyLeavesTheItemDone() throws Exception {
         member.route(TestRoutes.of(r -> r.from("seda:side")
-                .process(copy -> Referee.afterEnd(copy, () -> lost.complete(null)))
+                .process(copy -> Referee.afterEnd(copy, () -> mayGoOn.complete(null)))
                 .to("redlock:side")
                 .process(this::loseLock)
                 .process(journal.step("stored"))));
-        start(
-                "file:" + inbox,
-                route -> route.to("redlock:a?onLost=ignore")
-                        .split(Builder.constant("1"))
-                        .wireTap("seda:side")
-                        .process(this::hold));
+        start(route -> route.to("redlock:a?onLost=ignore")
+                .split(Builder.constant("1"))
+                .wireTap("seda:side")
+                .process(this::hold));
 
-        awaitEnd();
-
-        assertThat(journal.entries()).containsExactly("held", "ended well");
+        assertThat(entriesAtEnd()).containsExactly("held", "ended well");
     }
 
     @Test
     void aFallbackGetsTheWorkThatExceedsMaxHold() throws Exception {
-        start(
-                "file:" + inbox,
-                route -> route.circuitBreaker()
-                        .to("redlock:a?maxHold=10s")
-                        .process(Referee::awaitLoss)
-                        .process(journal.step("stored"))
-                        .onFallback()
-                        .process(journal.step("saved")));
+        start(route -> route.circuitBreaker()
+                .to("redlock:a?maxHold=10s")
+                .process(Referee::awaitLoss)
+                .process(journal.step("stored"))
+                .onFallback()
+                .process(journal.step("saved")));
 
-        awaitEnd();
-
-        assertThat(journal.entries()).containsExactly("saved", "ended well");
-    }
-
-    private void start(String uri, Consumer<RouteDefinition> steps) throws Exception {
-        Files.createFile(inbox.resolve("item"));
-        member.addService()
-                .route(TestRoutes.of(
-                        r -> steps.accept(r.from(uri).routeId("in").process(item -> Referee.noteEnd(item, journal)))))
-                .start();
+        assertThat(entriesAtEnd()).containsExactly("saved", "ended well");
     }
 
     private void hold(Exchange part) {
         journal.write("held");
-        lost.join();
-    }
-
-    private void loseLock(Exchange part) {
-        redis.get(0).flush();
-        Referee.awaitLoss(part);
+        mayGoOn.join();
     }
 
     private void endTerm() {
         await().atMost(PATIENCE).until(() -> journal.has("held"));
         redis.get(0).flush();
         await().atMost(PATIENCE).until(() -> MasterRouteShutdown.delegateOf(member.context.getRoute("in")) == null);
-        lost.complete(null);
-        awaitEnd();
-    }
-
-    private void awaitEnd() {
-        await().atMost(PATIENCE).until(() -> journal.entries().stream().anyMatch(entry -> entry.startsWith("ended")));
+        mayGoOn.complete(null);
     }
 }

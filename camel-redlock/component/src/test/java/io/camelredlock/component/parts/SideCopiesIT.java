@@ -6,18 +6,10 @@ import static org.apache.camel.builder.Builder.constant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.component.fixture.Journal;
-import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.RedlockException;
-import io.camelredlock.testkit.RedisNodes;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.DeadLetterChannelBuilder;
@@ -26,10 +18,8 @@ import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.ExchangeHelper;
 import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,9 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("outages")
 @Tag("slow")
-@Tag("lengthy")
 @Execution(ExecutionMode.CONCURRENT)
-class SideCopiesIT {
+class SideCopiesIT extends OneItem {
 
     /** The ways in which a route sends a copy for which nobody waits. */
     private enum Way {
@@ -74,21 +63,6 @@ class SideCopiesIT {
         KEPT_KEY
     }
 
-    private final RedisNodes redis = RedisNodes.start(1);
-    private final TestMember member = TestMember.of(redis, "a");
-    private final Journal journal = new Journal();
-    private final CompletableFuture<?> copyEnded = new CompletableFuture<>();
-
-    @TempDir
-    Path inbox;
-
-    @AfterEach
-    void stop() {
-        copyEnded.complete(null);
-        member.close();
-        redis.close();
-    }
-
     static Stream<Arguments> copies() {
         return Stream.of(Way.values()).flatMap(way -> Stream.of(Place.values()).map(place -> Arguments.of(way, place)));
     }
@@ -100,7 +74,7 @@ class SideCopiesIT {
 
         start(route -> send(way, enter(place, route)));
 
-        await().atMost(PATIENCE).until(copyEnded::isDone);
+        awaitEndOfCopy();
         assertThat(journal.entries()).contains("saved").doesNotContain("stored");
     }
 
@@ -114,7 +88,7 @@ class SideCopiesIT {
         start(route -> {
             ProcessorDefinition<?> parts = enter(Place.SPLIT, route);
             send(way, parts);
-            parts.process(part -> copyEnded.join());
+            parts.process(part -> mayGoOn.join());
         });
 
         assertThat(entriesAtEnd()).containsExactly("ended well");
@@ -133,7 +107,7 @@ class SideCopiesIT {
 
         start(route -> route.multicast().parallelProcessing().timeout(1000).to("log:quick", "direct:work"));
 
-        await().atMost(PATIENCE).until(copyEnded::isDone);
+        awaitEndOfCopy();
         assertThat(journal.entries()).containsExactly("ended well", "saved");
     }
 
@@ -241,32 +215,18 @@ class SideCopiesIT {
                 .process(journal.step("saved"));
     }
 
+    private void awaitEndOfCopy() {
+        await().atMost(PATIENCE).until(mayGoOn::isDone);
+    }
+
     private void addWork(Consumer<RouteDefinition> steps) throws Exception {
         member.route(TestRoutes.of(r -> {
             r.from("seda:work").to("direct:work");
             r.from("direct:ask").circuitBreaker().log("Asking a partner");
             r.from("direct:askTwice").circuitBreaker().to("direct:ask");
             steps.accept(r.from("direct:work")
-                    .process(copy -> Referee.afterEnd(copy, () -> copyEnded.complete(null)))
+                    .process(copy -> Referee.afterEnd(copy, () -> mayGoOn.complete(null)))
                     .to("direct:ask"));
         }));
-    }
-
-    private void start(Consumer<RouteDefinition> steps) throws Exception {
-        Files.createFile(inbox.resolve("item"));
-        member.addService()
-                .route(TestRoutes.of(
-                        r -> steps.accept(r.from("file:" + inbox).process(item -> Referee.noteEnd(item, journal)))))
-                .start();
-    }
-
-    private void loseLock(Exchange exchange) {
-        redis.get(0).flush();
-        Referee.awaitLoss(exchange);
-    }
-
-    private List<String> entriesAtEnd() {
-        await().atMost(PATIENCE).until(() -> journal.entries().stream().anyMatch(entry -> entry.startsWith("ended")));
-        return journal.entries();
     }
 }
