@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A leader's JVM freezes in its last step, and the next leader reads the same file. Whichever ends second, the file is archived. */
+/** A leader's JVM freezes in its last step, and the next leader reads the same file. Whichever ends second, the file is archived, but for a known issue. */
 @Tag("outages")
 @Tag("slow")
 @Tag("lengthy")
@@ -44,9 +44,11 @@ class LateLeaderIT {
         PRE_MOVE("file", "preMove=working&move=../done"),
         MOVE_FAILED("file", "move=done&moveFailed=failed"),
         DELETE_OR_MOVE_FAILED("file", "delete=true&moveFailed=failed"),
-        // A remote folder needs the guide's unique name. See src-docs/guides/poller.md#limits.
         FTP("ftp", UNIQUE),
-        SFTP("sftp", UNIQUE);
+        SFTP("sftp", UNIQUE),
+        // See src-docs/reference/known-issues.md#a-remote-archive-loses-a-file.
+        FTP_WITH_PLAIN_MOVE("ftp", "move=done"),
+        SFTP_WITH_PLAIN_MOVE("sftp", "move=done");
 
         final String scheme;
         final String options;
@@ -54,6 +56,10 @@ class LateLeaderIT {
         Poller(String scheme, String options) {
             this.scheme = scheme;
             this.options = options;
+        }
+
+        boolean losesItsArchive() {
+            return this == FTP_WITH_PLAIN_MOVE || this == SFTP_WITH_PLAIN_MOVE;
         }
     }
 
@@ -66,7 +72,7 @@ class LateLeaderIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theFileStaysInItsArchive(boolean lateEndsFirst) throws Exception {
+    void theFileStaysInItsArchiveUnlessThatIsRemoteAndHasNoUniqueNames(boolean lateEndsFirst) throws Exception {
         int all = Poller.values().length;
         int readTwice = all - 1; // preMove hides the file from the next leader
         try (RedisNodes redis = RedisNodes.start(1);
@@ -90,7 +96,11 @@ class LateLeaderIT {
         assertThat(Poller.values()).allSatisfy(poller -> {
             Path inbox = root.resolve(poller.name());
             assertThat(inbox.resolve("item")).doesNotExist();
-            assertThat(inbox).isDirectoryRecursivelyContaining("glob:**/{done,failed,.camel}/item*");
+            if (poller.losesItsArchive()) {
+                assertThat(inbox.resolve("done")).isEmptyDirectory();
+            } else {
+                assertThat(inbox).isDirectoryRecursivelyContaining("glob:**/{done,failed,.camel}/item*");
+            }
         });
     }
 
