@@ -10,7 +10,9 @@ import io.camelredlock.component.fixture.FolderServers;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.testkit.JvmProcess;
+import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.camel.Exchange;
 import org.apache.camel.component.file.GenericFileOperationFailedException;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
@@ -29,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A leader's JVM freezes in its last step, and the next leader reads the same file. Whichever ends second, the file is archived, but for a known issue. */
+/** A leader's JVM freezes in its last step, and the next leader reads the same file. Whichever ends second, the file is archived. */
 @Tag("outages")
 @Tag("slow")
 @Tag("lengthy")
@@ -44,11 +47,9 @@ class LateLeaderIT {
         PRE_MOVE("file", "preMove=working&move=../done"),
         MOVE_FAILED("file", "move=done&moveFailed=failed"),
         DELETE_OR_MOVE_FAILED("file", "delete=true&moveFailed=failed"),
+        // A remote folder needs the guide's unique name. See src-docs/guides/poller.md#limits.
         FTP("ftp", UNIQUE),
-        SFTP("sftp", UNIQUE),
-        // See src-docs/reference/known-issues.md#a-remote-archive-loses-a-file.
-        FTP_WITH_PLAIN_MOVE("ftp", "move=done"),
-        SFTP_WITH_PLAIN_MOVE("sftp", "move=done");
+        SFTP("sftp", UNIQUE);
 
         final String scheme;
         final String options;
@@ -56,10 +57,6 @@ class LateLeaderIT {
         Poller(String scheme, String options) {
             this.scheme = scheme;
             this.options = options;
-        }
-
-        boolean losesItsArchive() {
-            return this == FTP_WITH_PLAIN_MOVE || this == SFTP_WITH_PLAIN_MOVE;
         }
     }
 
@@ -72,7 +69,7 @@ class LateLeaderIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theFileStaysInItsArchiveUnlessThatIsRemoteAndHasNoUniqueNames(boolean lateEndsFirst) throws Exception {
+    void theFileStaysInItsArchive(boolean lateEndsFirst) throws Exception {
         int all = Poller.values().length;
         int readTwice = all - 1; // preMove hides the file from the next leader
         try (RedisNodes redis = RedisNodes.start(1);
@@ -96,12 +93,62 @@ class LateLeaderIT {
         assertThat(Poller.values()).allSatisfy(poller -> {
             Path inbox = root.resolve(poller.name());
             assertThat(inbox.resolve("item")).doesNotExist();
-            if (poller.losesItsArchive()) {
-                assertThat(inbox.resolve("done")).isEmptyDirectory();
-            } else {
-                assertThat(inbox).isDirectoryRecursivelyContaining("glob:**/{done,failed,.camel}/item*");
-            }
+            assertThat(inbox).isDirectoryRecursivelyContaining("glob:**/{done,failed,.camel}/item*");
         });
+    }
+
+    /**
+     * See src-docs/reference/known-issues.md#a-remote-archive-loses-a-file. This leader is cut off, and not frozen, because after a thaw
+     * the stop of its consumer may break its move.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"ftp", "sftp"})
+    void aRemoteArchiveWithoutUniqueNamesLosesTheFile(String scheme) throws Exception {
+        Path inbox = Files.createDirectory(root.resolve("inbox"));
+        Files.writeString(inbox.resolve("item"), "content");
+        try (RedisNodes redis = RedisNodes.start(1);
+                NodeLinks link = redis.links();
+                FolderServers servers = new FolderServers(root);
+                TestMember late = TestMember.of(link.addresses(), "late");
+                TestMember next = TestMember.of(redis, "next")) {
+            String uri = servers.uri(scheme, "inbox", "move=done");
+            CompletableFuture<?> lateMayEnd = new CompletableFuture<>();
+            startWithHandler(late, uri, ofLate, lateMayEnd);
+            await().atMost(PATIENCE).until(() -> ofLate.has("began"));
+            startWithHandler(next, uri, ofNext, nextMayEnd);
+            link.cut();
+            await().atMost(PATIENCE).until(() -> ofNext.has("began"));
+            await().atMost(PATIENCE).until(() -> MasterRouteShutdown.delegateOf(late.context.getRoute("in")) == null);
+
+            lateMayEnd.complete(null);
+            await().atMost(PATIENCE).until(() -> ofLate.has("ended"));
+            endNext(1);
+        }
+
+        assertThat(inbox.resolve("item")).doesNotExist();
+        assertThat(inbox.resolve("done")).isEmptyDirectory();
+    }
+
+    private static void startWithHandler(TestMember member, String uri, Journal journal, CompletableFuture<?> mayEnd)
+            throws Exception {
+        member.addService()
+                .route(TestRoutes.of(r -> {
+                    r.onException(Referee.BadInput.class).handled(true).log("Dropped");
+                    r.from("master:inbox:" + uri)
+                            .routeId("in")
+                            .routePolicy(new RedlockLeadershipPolicy())
+                            .process(exchange -> {
+                                work(exchange, journal::write, mayEnd);
+                                Thread.interrupted(); // Camel 4.22 would not log in again for the move
+                            });
+                }))
+                .start();
+    }
+
+    private static void work(Exchange exchange, Consumer<String> journal, CompletableFuture<?> mayEnd) {
+        Referee.afterEnd(exchange, () -> journal.accept("ended"));
+        journal.accept("began");
+        mayEnd.join();
     }
 
     private void endNext(int files) {
@@ -151,9 +198,7 @@ class LateLeaderIT {
                                         + uris.get(List.of(Poller.values()).indexOf(poller)))
                                 .routePolicy(new RedlockLeadershipPolicy());
                         (poller == Poller.TRANSACTED ? route.transacted() : route).process(exchange -> {
-                            Referee.afterEnd(exchange, () -> journal.accept("ended"));
-                            journal.accept("began");
-                            mayEnd.join();
+                            work(exchange, journal, mayEnd);
                             if (poller.options.contains("moveFailed")) {
                                 throw new Referee.BadInput();
                             }
