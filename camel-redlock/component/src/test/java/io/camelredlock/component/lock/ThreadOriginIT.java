@@ -16,6 +16,7 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
@@ -24,12 +25,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.Producer;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.micrometer.spi.InstrumentedThreadPoolFactory;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.apache.camel.impl.engine.MDCThreadFactoryListener;
 import org.apache.camel.spi.ComponentCustomizer;
 import org.apache.camel.support.DefaultConsumer;
 import org.apache.camel.support.DefaultEndpoint;
@@ -159,13 +163,9 @@ final class ThreadOriginIT {
     }
 
     @Test
-    void aPoolThatIsWrappedHasTheSameThreads() throws Exception {
-        camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
-            @Override
-            public ExecutorService newCachedThreadPool(ThreadFactory threads) {
-                return Executors.unconfigurableExecutorService(super.newCachedThreadPool(threads));
-            }
-        });
+    void aPoolThatCamelWrapsHasTheSameThreads() throws Exception {
+        camel.getExecutorServiceManager()
+                .setThreadPoolFactory(new InstrumentedThreadPoolFactory(new SimpleMeterRegistry()));
         addRouteWithDynamicLock("timeout=60s");
         users.inProduction(camel::start);
 
@@ -173,12 +173,15 @@ final class ThreadOriginIT {
     }
 
     /** Shows what src-docs/reference/known-issues.md admits, and its advice. */
-    @Test
-    void aPoolThatIgnoresCamelsThreadFactoryNeedsASynchronousStep() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPoolThatTheApplicationWrapsOrGivesOtherThreadsNeedsASynchronousStep(boolean wraps) throws Exception {
         camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
             @Override
-            public ExecutorService newCachedThreadPool(ThreadFactory ignored) {
-                return Executors.newCachedThreadPool();
+            public ExecutorService newCachedThreadPool(ThreadFactory threads) {
+                return wraps
+                        ? Executors.unconfigurableExecutorService(super.newCachedThreadPool(threads))
+                        : Executors.newCachedThreadPool();
             }
         });
         addRouteWithDynamicLock("timeout=60s");
@@ -328,7 +331,7 @@ final class ThreadOriginIT {
         camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
             @Override
             public ExecutorService newCachedThreadPool(ThreadFactory threads) {
-                assertThat(((CamelThreadFactory) threads).getName()).isNotEmpty();
+                assertThat(threads).isInstanceOf(CamelThreadFactory.class);
                 return super.newCachedThreadPool(threads);
             }
         });
@@ -338,24 +341,66 @@ final class ThreadOriginIT {
         assertThatCallsSee(ORIGIN);
     }
 
-    /** Like the lambda of a class that starts Camel in its static initializer, this listener runs on no other thread meanwhile. */
     @Test
-    void theStartWaitsForNoOtherThreadToRunAListener() throws Exception {
+    void aListenerOfTheApplicationHasTheLastWordOnAThread() throws Exception {
+        try (URLClassLoader ofApplication = newLoader()) {
+            camel.getExecutorServiceManager().addThreadFactoryListener((source, factory) -> task -> {
+                Thread thread = factory.newThread(task);
+                thread.setContextClassLoader(ofApplication);
+                return thread;
+            });
+            component();
+            users.inProduction(() -> {
+                Thread.currentThread().setContextClassLoader(ofApplication);
+                camel.start();
+            });
+
+            users.as("ann", () -> {
+                Executor routes = routeThreadsOf(camel);
+                assertThat(CompletableFuture.supplyAsync(
+                                () -> Thread.currentThread().getContextClassLoader(), routes))
+                        .succeedsWithin(PATIENCE)
+                        .isSameAs(ofApplication);
+                assertThat(seenOn(routes)).isEqualTo(ORIGIN);
+            });
+        }
+    }
+
+    /** Like the lambda of a class that sets Camel up in its static initializer, this listener runs on no other thread meanwhile. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallerWaitsForNoOtherThreadToRunAListener(boolean startsFirst) {
         Object initializer = new Object();
         camel.getExecutorServiceManager().addThreadFactoryListener((source, factory) -> task -> {
             synchronized (initializer) {
                 return factory.newThread(task);
             }
         });
-        addService();
-        RouteBuilder.addRoutes(camel, r -> r.from("master:orders:timer:tick").log("tick"));
+        FutureTask<?> setUp = new FutureTask<>(() -> {
+            synchronized (initializer) {
+                if (startsFirst) {
+                    camel.start();
+                }
+                addService();
+                RouteBuilder.addRoutes(
+                        camel, r -> r.from("master:orders:timer:tick").log("tick"));
+                camel.start();
+                return null;
+            }
+        });
 
-        assertThat(CompletableFuture.runAsync(() -> {
-                    synchronized (initializer) {
-                        camel.start();
-                    }
-                }))
-                .succeedsWithin(PATIENCE);
+        new Thread(setUp).start();
+
+        assertThat(setUp).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void camelsOwnListenerForLoggingChangesNothing() throws Exception {
+        camel.getExecutorServiceManager().addThreadFactoryListener(new MDCThreadFactoryListener());
+        addRouteWithDynamicLock("timeout=60s");
+        users.inProduction(camel::start);
+
+        assertThatCallsSee(ORIGIN);
     }
 
     private URLClassLoader newLoader() {

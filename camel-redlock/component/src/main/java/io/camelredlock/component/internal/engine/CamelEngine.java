@@ -83,6 +83,7 @@ public final class CamelEngine {
         } catch (IllegalArgumentException refusal) {
             throw Preset.explain(refusal, options.presetNote());
         }
+        origin.opened(this);
     }
 
     /**
@@ -232,6 +233,7 @@ public final class CamelEngine {
             embedded.ifPresent(EmbeddedRedis::stop);
         });
         pools.forEach(threads::shutdown);
+        origin.closed(this);
     }
 
     public static Duration shutdownTimeout(CamelContext context) {

@@ -1,14 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
-import java.util.Objects;
+import io.camelredlock.component.internal.camel.PrivateFields;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ServiceStatus;
+import org.apache.camel.spi.ExecutorServiceManager;
+import org.apache.camel.spi.ExecutorServiceManager.ThreadFactoryListener;
 import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.util.concurrent.CamelThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,19 +27,20 @@ import org.jspecify.annotations.Nullable;
  * its threads then inherit from the thread that sets the context up. If we first meet a context that already runs, we
  * may be in a request, so our threads inherit nothing. All threads of an engine need the origin, even those that run no
  * code of the application, because they make others start, such as those of Spring's scheduler.
+ *
+ * <p>Only Camel's own factory of threads and ours run on the {@link ThreadParent}. Whatever the application has put
+ * around Camel's factory runs on the thread that needs a new one, and has the last word.
  */
 public final class ThreadOrigin extends LifecycleStrategySupport {
 
     private final CamelContext context;
-    private volatile @Nullable ThreadParent parent;
 
     /** The id of the thread that sets the context up, or -1. Unlike the thread, it may be part of a native image. */
-    private volatile long setUpThread;
+    private final long setUpThread;
 
-    /** The id of the thread that first started the context, or -1 before that start and after the first stop. */
-    private volatile long startThread = -1;
-
-    private volatile boolean isFixed;
+    private final Set<CamelEngine> openEngines = new HashSet<>();
+    private volatile @Nullable ThreadParent parent;
+    private boolean isFixed;
 
     private ThreadOrigin(CamelContext context) {
         this.context = context;
@@ -66,46 +75,37 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
     @Override
     public void onContextStarted(CamelContext started) {
         fixAtCurrentThread();
-        setUpThread = -1;
     }
 
     /** If we met the context too late for both events, its restart must not count as the first start. */
     @Override
     public synchronized void onContextStopping(CamelContext stopping) {
         isFixed |= !stopping.isStopped();
-        if (isFixed) {
-            setUpThread = -1;
-            startThread = -1;
-        }
     }
 
     private synchronized void fixAtCurrentThread() {
         if (!isFixed) {
             isFixed = true;
-            startThread = Thread.currentThread().getId();
-            setUpThread = startThread;
-            parent = ThreadParent.likeCurrentThread();
-        }
-    }
-
-    /** Runs the work of another listener of the start's end, which Camel may call after ours. */
-    public void finishStart(Runnable work) {
-        long before = setUpThread;
-        if (startThread == Thread.currentThread().getId()) {
-            setUpThread = startThread;
-        }
-        try {
-            work.run();
-        } finally {
-            setUpThread = before;
+            setParent(ThreadParent.likeCurrentThread());
         }
     }
 
     /** Takes the present values of the thread that sets the context up, if that is the caller. */
     synchronized void followSetUp() {
         if (!isFixed && setUpThread == Thread.currentThread().getId()) {
-            parent = ThreadParent.likeCurrentThread();
+            setParent(ThreadParent.likeCurrentThread());
         }
+    }
+
+    /** The parent's thread stays while an engine is open, and leaves with that engine's other threads. */
+    synchronized void opened(CamelEngine engine) {
+        openEngines.add(engine);
+        parent().stay(true);
+    }
+
+    synchronized void closed(CamelEngine engine) {
+        openEngines.remove(engine);
+        parent().stay(!openEngines.isEmpty());
     }
 
     private ThreadParent parent() {
@@ -114,45 +114,65 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
     }
 
     private synchronized ThreadParent parentWithoutValues() {
-        ThreadParent known = Objects.requireNonNullElseGet(parent, ThreadParent::withoutValues);
-        parent = known;
-        return known;
+        return parent != null ? parent : setParent(ThreadParent.withoutValues());
+    }
+
+    private ThreadParent setParent(ThreadParent next) {
+        if (parent != null) {
+            parent.stay(false);
+        }
+        next.stay(!openEngines.isEmpty());
+        parent = next;
+        return next;
     }
 
     /** Returns a factory of threads that Camel names and that inherit from the origin. */
     public ThreadFactory threadsNamed(String name) {
-        return around(task -> context.getExecutorServiceManager().newThread(name, task));
+        return task -> withOurFactory(() -> context.getExecutorServiceManager().newThread(name, task));
     }
 
-    ThreadFactory around(ThreadFactory factory) {
-        return new OriginThreadFactory(factory, this::parent, this::isInFirstStart);
+    ThreadFactory around(PlatformThreads factory) {
+        return new OriginThreadFactory(factory, this::parent);
     }
 
-    private boolean isInFirstStart() {
-        return setUpThread == Thread.currentThread().getId()
-                && (isFixed || context.getStatus().isStarting());
+    private ThreadFactory aroundCamels(ThreadFactory factory) {
+        return factory instanceof CamelThreadFactory ? new OriginThreadFactory(factory, this::parent) : factory;
     }
 
     /**
-     * Returns the pool that {@code ofCamel} asks Camel for, with threads that inherit from the origin. Only a listener
-     * reaches the factory of a pool that is virtual, or that tracing wraps. Camel keeps each listener until it stops, so ours acts once.
+     * Returns the pool that {@code ofCamel} asks Camel for, with threads that inherit from the origin. The application's own
+     * factory of pools may read the pool's name from Camel's factory of threads, so it must not get ours.
      */
     <P> P pool(Supplier<P> ofCamel) {
+        Object pools = context.getExecutorServiceManager().getThreadPoolFactory();
+        if (pools == null || pools.getClass().getName().startsWith("org.apache.camel.")) {
+            return withOurFactory(ofCamel);
+        }
+        P pool = ofCamel.get();
+        if (pool instanceof ThreadPoolExecutor plain) {
+            plain.setThreadFactory(aroundCamels(plain.getThreadFactory()));
+        }
+        return pool;
+    }
+
+    /** Only a listener reaches the factory of a pool that is virtual, or that tracing wraps. Ours comes first, and acts once. */
+    private <T> T withOurFactory(Supplier<T> ofCamel) {
         AtomicReference<@Nullable Thread> asking = new AtomicReference<>(Thread.currentThread());
-        context.getExecutorServiceManager()
-                .addThreadFactoryListener((source, factory) ->
-                        asking.compareAndSet(Thread.currentThread(), null) ? around(factory) : factory);
+        ThreadFactoryListener ours = (source, factory) ->
+                asking.compareAndSet(Thread.currentThread(), null) ? aroundCamels(factory) : factory;
+        List<ThreadFactoryListener> listeners = listenersOf(context.getExecutorServiceManager());
+        listeners.add(0, ours);
         try {
             return ofCamel.get();
-        } catch (ClassCastException expectsCamelsFactory) {
-            // The application's ThreadPoolFactory reads the pool's name from the factory of threads.
-            P pool = ofCamel.get();
-            if (pool instanceof ThreadPoolExecutor plain) {
-                plain.setThreadFactory(around(plain.getThreadFactory()));
-            }
-            return pool;
         } finally {
-            asking.set(null);
+            listeners.remove(ours);
         }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static List<ThreadFactoryListener> listenersOf(ExecutorServiceManager threads) {
+        return PrivateFields.read(threads, "threadFactoryListeners", List.class) instanceof CopyOnWriteArrayList<?> list
+                ? (List<ThreadFactoryListener>) list
+                : new ArrayList<>();
     }
 }

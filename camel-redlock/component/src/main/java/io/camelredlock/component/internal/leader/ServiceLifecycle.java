@@ -9,7 +9,6 @@ import io.camelredlock.component.internal.drain.MasterRouteShutdown;
 import io.camelredlock.component.internal.drain.RunningCompletions;
 import io.camelredlock.component.internal.drain.SkippedTickWarning;
 import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.engine.ThreadOrigin;
 import io.camelredlock.component.internal.findings.JobLabels;
 import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.component.internal.fitness.ConsumerEvents;
@@ -118,14 +117,12 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     /** A supervising route controller starts neither route policies nor the service until a first route has started. */
     @Override
     public void onContextStarted(CamelContext context) {
-        ThreadOrigin.of(context).finishStart(() -> {
-            ServiceHelper.startService(context.hasServices(RoutePolicy.class));
-            if (service instanceof BaseService base && base.isInit() && context.hasService(service)) {
-                service.start();
-            }
-            mbeans.registerAll();
-            followContext();
-        });
+        ServiceHelper.startService(context.hasServices(RoutePolicy.class));
+        if (service instanceof BaseService base && base.isInit() && context.hasService(service)) {
+            service.start();
+        }
+        mbeans.registerAll();
+        followContext();
     }
 
     @Override

@@ -1,24 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
+import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.camel.util.concurrent.ThreadFactoryTypeAware;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("ThreadLocalUsage") // each test has its own values
 final class OriginThreadFactoryTest {
 
     private final AtomicBoolean failsToCopy = new AtomicBoolean();
     private final AtomicBoolean failsToConstruct = new AtomicBoolean();
-    private final List<String> constructedOn = new CopyOnWriteArrayList<>();
+    private final List<Thread> constructedOn = new CopyOnWriteArrayList<>();
     private final AtomicReference<ThreadParent> parent = new AtomicReference<>(ThreadParent.withoutValues());
-    private final ThreadFactory threads = new OriginThreadFactory(this::construct, parent::getAcquire, () -> false);
+    private final ThreadFactory threads = new OriginThreadFactory(new Virtual(), parent::getAcquire);
     private final InheritableThreadLocal<String> value = new InheritableThreadLocal<>() {
         @Override
         protected String initialValue() {
@@ -30,23 +37,37 @@ final class OriginThreadFactoryTest {
             if (failsToCopy.getAndSet(false)) {
                 throw new IllegalStateException("cannot copy");
             }
-            return ofParent;
+            return "copy of " + ofParent;
         }
     };
 
-    private Thread construct(Runnable task) {
-        if (failsToConstruct.getAndSet(false)) {
-            throw new OutOfMemoryError("no thread");
+    /** Only virtual threads get spares, so this factory claims to make them. */
+    private final class Virtual implements ThreadFactory, ThreadFactoryTypeAware {
+
+        @Override
+        public Thread newThread(Runnable task) {
+            if (failsToConstruct.getAndSet(false)) {
+                throw new OutOfMemoryError("no thread");
+            }
+            constructedOn.add(Thread.currentThread());
+            return new Thread(task, "worker");
         }
-        constructedOn.add(Thread.currentThread().getName());
-        Thread thread = new Thread(task, "worker");
-        thread.setUncaughtExceptionHandler((failed, expected) -> {});
-        return thread;
+
+        @Override
+        public boolean isVirtual() {
+            return true;
+        }
+    }
+
+    @AfterEach
+    void letTheKeeperGo() {
+        parent.getAcquire().stay(false);
     }
 
     private void takeOrigin(String ofOrigin) {
         value.set(ofOrigin);
-        parent.set(ThreadParent.likeCurrentThread());
+        parent.getAndSet(ThreadParent.likeCurrentThread()).stay(false);
+        parent.getAcquire().stay(true);
         value.remove();
     }
 
@@ -61,24 +82,58 @@ final class OriginThreadFactoryTest {
         return seen.toString();
     }
 
+    private void awaitEndOfKeeper() throws InterruptedException {
+        Thread keeper = constructedOn.get(0);
+        keeper.join(PATIENCE.toMillis());
+        assertThat(keeper.isAlive()).isFalse();
+    }
+
     @Test
-    void aThreadPerTaskWaitsForTheParentOnlyOnceAndInheritsNothingFromEarlierTasks() throws Exception {
+    void eachThreadIsAGrandchildOfTheOriginAndInheritsNothingFromEarlierTasks() throws Exception {
         takeOrigin("origin");
 
         for (int task = 0; task < 100; task++) {
-            assertThat(seenByNewThread()).isEqualTo("origin");
+            assertThat(seenByNewThread()).isEqualTo("copy of copy of origin");
         }
+    }
 
-        assertThat(constructedOn).containsOnlyOnce("RedlockThreadParent");
+    @Test
+    void aSpareSavesTheWaitForTheParent() throws Exception {
+        takeOrigin("origin");
+        seenByNewThread();
+        parent.getAcquire().construct(() -> "the spare is ready");
+        Semaphore mayGoOn = new Semaphore(0);
+        parent.getAcquire().submit(new FutureTask<>(mayGoOn::acquireUninterruptibly, null));
+
+        assertThat(seenByNewThread()).endsWith("origin");
+
+        mayGoOn.release();
     }
 
     @Test
     void aSpareOfAnEarlierOriginIsNotUsed() throws Exception {
         takeOrigin("set-up");
         seenByNewThread();
+        parent.getAcquire().construct(() -> "the spare is ready");
         takeOrigin("start");
 
-        assertThat(seenByNewThread()).isEqualTo("start");
+        assertThat(seenByNewThread()).endsWith("start");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOriginOutlivesItsKeeper(boolean isInterrupted) throws Exception {
+        takeOrigin("origin");
+        seenByNewThread();
+
+        if (isInterrupted) {
+            constructedOn.get(0).interrupt();
+        } else {
+            parent.getAcquire().stay(false);
+        }
+
+        awaitEndOfKeeper();
+        assertThat(parent.getAcquire().construct(value::get)).endsWith("origin");
     }
 
     @Test
@@ -99,28 +154,20 @@ final class OriginThreadFactoryTest {
 
         assertThatThrownBy(this::seenByNewThread).isInstanceOf(OutOfMemoryError.class);
 
-        assertThat(seenByNewThread()).isEqualTo("origin");
+        assertThat(seenByNewThread()).endsWith("origin");
     }
 
     @Test
-    void aTaskRunsEvenIfItsThreadCannotConstructASpare() throws Exception {
-        AtomicBoolean hasRun = new AtomicBoolean();
-        Thread thread = threads.newThread(() -> hasRun.set(true));
-        failsToConstruct.set(true);
-
-        thread.start();
-        thread.join();
-
-        assertThat(hasRun).isTrue();
-    }
-
-    @Test
-    void valuesThatCannotBeCopiedAreDropped() throws Exception {
+    void valuesThatTheKeeperCannotPassOnAreDropped() throws Exception {
         takeOrigin("origin");
+        seenByNewThread();
+        parent.getAcquire().construct(() -> "the spare is ready");
+        constructedOn.get(0).setUncaughtExceptionHandler((keeper, expected) -> {});
         failsToCopy.set(true);
 
-        assertThatThrownBy(this::seenByNewThread).hasMessage("cannot copy");
+        parent.getAcquire().stay(false);
 
-        assertThat(seenByNewThread()).isEqualTo("none");
+        awaitEndOfKeeper();
+        assertThat(parent.getAcquire().construct(value::get)).isEqualTo("none");
     }
 }
