@@ -395,6 +395,15 @@ final class ThreadOriginIT {
     }
 
     @Test
+    void aListenerMayReadTheNameOfCamelsThreadFactory() throws Exception {
+        camel.getExecutorServiceManager().addThreadFactoryListener((source, factory) -> (CamelThreadFactory) factory);
+        addRouteWithDynamicLock("timeout=60s");
+        users.inProduction(camel::start);
+
+        assertThat(users.call(camel, "direct:order")).isNotEmpty();
+    }
+
+    @Test
     void camelsOwnListenerForLoggingChangesNothing() throws Exception {
         camel.getExecutorServiceManager().addThreadFactoryListener(new MDCThreadFactoryListener());
         addRouteWithDynamicLock("timeout=60s");

@@ -164,6 +164,9 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
         listeners.add(0, ours);
         try {
             return ofCamel.get();
+        } catch (ClassCastException listenerExpectsCamelsFactory) {
+            asking.set(null);
+            return ofCamel.get();
         } finally {
             listeners.remove(ours);
         }

@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.engine;
 
-import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.camel.RuntimeCamelException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps what one thread would pass on to its children, and constructs threads in its place. Java copies the inheritable
@@ -16,13 +22,22 @@ import org.jspecify.annotations.Nullable;
  * <p>The keeper starts with its first job. It waits for further jobs while it is told to stay, because a copy of a value
  * may refer to its original, and copies of copies would grow without end. Otherwise it ends, and leaves a successor that
  * has not started, and so needs no shutdown.
+ *
+ * <p>A keeper that stays needs no monitor, which could go to a virtual thread without a carrier. It does run the
+ * application's {@code childValue}, which may wait for the caller. That caller then gets a thread without values.
  */
 final class ThreadParent {
 
-    private final Queue<FutureTask<?>> jobs = new ArrayDeque<>();
-    private Thread keeper;
-    private boolean isRunning;
-    private boolean stays;
+    private static final Logger LOG = LoggerFactory.getLogger(ThreadParent.class);
+
+    /** We count waits of a second each, so that a JVM that was frozen does not take its keeper for stuck. */
+    private static final int MOST_WAITS = 5;
+
+    private final Queue<FutureTask<?>> jobs = new ConcurrentLinkedQueue<>();
+    private volatile Thread keeper;
+    private volatile boolean isRunning;
+    private volatile boolean stays;
+    private volatile @Nullable Future<?> overdue;
 
     private ThreadParent(boolean inherits) {
         keeper = newKeeper(inherits);
@@ -36,52 +51,79 @@ final class ThreadParent {
         return new ThreadParent(false);
     }
 
-    synchronized void stay(boolean stays) {
+    void stay(boolean stays) {
         this.stays = stays;
-        notifyAll();
+        LockSupport.unpark(keeper);
     }
 
     /** Runs the constructor on the keeper. It must not be the application's, which may need a monitor that the caller holds. */
     <T> T construct(Callable<T> constructor) {
-        FutureTask<T> constructed = new FutureTask<>(constructor);
-        submit(constructed);
-        return awaitUninterruptibly(constructed);
+        Future<?> earlier = overdue;
+        if (earlier == null || earlier.isDone()) {
+            FutureTask<T> job = new FutureTask<>(constructor);
+            submit(job);
+            T constructed = await(job, MOST_WAITS);
+            if (constructed != null) {
+                return constructed;
+            }
+            overdue = job;
+            LOG.warn(
+                    "Copying the inheritable thread-local values has taken over {} s, so the new threads of camel-redlock"
+                            + " get none until that ends. Look for a childValue method that waits, as for a class whose"
+                            + " static initializer starts Camel",
+                    MOST_WAITS);
+        }
+        return withoutValues().construct(constructor);
     }
 
     /** If the JVM cannot start the keeper, this throws, and a later call tries again. */
-    synchronized void submit(FutureTask<?> job) {
+    void submit(FutureTask<?> job) {
+        jobs.add(job);
+        if (!isRunning) {
+            startKeeper();
+        }
+        LockSupport.unpark(keeper);
+    }
+
+    private synchronized void startKeeper() {
         if (!isRunning) {
             keeper.start();
             isRunning = true;
         }
-        jobs.add(job);
-        notifyAll();
     }
 
     private void serve() {
-        for (FutureTask<?> job = nextJob(); job != null; job = nextJob()) {
-            job.run();
-        }
-    }
-
-    private synchronized @Nullable FutureTask<?> nextJob() {
-        try {
-            while (jobs.isEmpty() && stays) {
-                wait();
+        while (true) {
+            FutureTask<?> job = jobs.poll();
+            if (job != null) {
+                job.run();
+            } else if (stays && !Thread.interrupted()) { // a container may interrupt all threads of an application
+                LockSupport.park(this);
+            } else if (handOverTo(successor())) {
+                return;
             }
-        } catch (InterruptedException toldToEnd) {
-            // A container may interrupt all threads of an application. The next job then starts the successor.
         }
-        if (jobs.isEmpty()) {
-            leaveSuccessor();
-        }
-        return jobs.poll();
     }
 
-    private void leaveSuccessor() {
+    /** Clears the flag before it reads the jobs. So either this keeper sees a new job, or its submitter starts the successor. */
+    private synchronized boolean handOverTo(Thread successor) {
         isRunning = false;
-        keeper = newKeeper(false); // we must still get threads if a value cannot be copied
-        keeper = newKeeper(true);
+        if (jobs.isEmpty()) {
+            keeper = successor;
+            return true;
+        }
+        isRunning = true;
+        return false;
+    }
+
+    private Thread successor() {
+        try {
+            return newKeeper(true);
+        } catch (RuntimeException | Error notCopied) {
+            LOG.warn(
+                    "The threads of camel-redlock no longer inherit thread-local values, whose copy failed", notCopied);
+            return newKeeper(false);
+        }
     }
 
     private Thread newKeeper(boolean inherits) {
@@ -90,12 +132,14 @@ final class ThreadParent {
         return thread;
     }
 
-    /** A step that a lost lease has interrupted still needs threads, and must keep its interrupt. */
-    private static <T> T awaitUninterruptibly(FutureTask<T> constructed) {
+    /** Returns null if the job is overdue. A step that a lost lease has interrupted still needs threads, and must keep its interrupt. */
+    private static <T> @Nullable T await(FutureTask<T> job, int waits) {
         try {
-            return constructed.get();
+            return job.get(1, TimeUnit.SECONDS);
+        } catch (TimeoutException notYet) {
+            return waits > 1 ? await(job, waits - 1) : null;
         } catch (InterruptedException later) {
-            return awaitAndInterrupt(constructed);
+            return awaitAndInterrupt(job, waits);
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof Error error) {
                 throw error;
@@ -104,9 +148,9 @@ final class ThreadParent {
         }
     }
 
-    private static <T> T awaitAndInterrupt(FutureTask<T> constructed) {
+    private static <T> @Nullable T awaitAndInterrupt(FutureTask<T> job, int waits) {
         try {
-            return awaitUninterruptibly(constructed);
+            return await(job, waits);
         } finally {
             Thread.currentThread().interrupt();
         }

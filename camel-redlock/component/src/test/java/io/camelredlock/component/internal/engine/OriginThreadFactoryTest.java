@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.engine;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.apache.camel.util.concurrent.ThreadFactoryTypeAware;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,8 +36,10 @@ final class OriginThreadFactoryTest {
 
         @Override
         protected String childValue(String ofParent) {
-            if (failsToCopy.getAndSet(false)) {
-                throw new IllegalStateException("cannot copy");
+            synchronized (failsToCopy) {
+                if (failsToCopy.getAndSet(false)) {
+                    throw new IllegalStateException("cannot copy");
+                }
             }
             return "copy of " + ofParent;
         }
@@ -157,12 +161,44 @@ final class OriginThreadFactoryTest {
         assertThat(seenByNewThread()).endsWith("origin");
     }
 
+    /** A static initializer that starts Camel has its class locked in the same way. */
+    @Test
+    void aCallerForWhichTheCopyWaitsGetsThreadsWithoutValuesMeanwhile() throws Exception {
+        takeOrigin("origin");
+        value.set("caller");
+
+        synchronized (failsToCopy) {
+            assertThat(seenByNewThread()).isEqualTo("none");
+            assertThat(seenByNewThread()).isEqualTo("none");
+        }
+
+        await().atMost(PATIENCE).until(() -> seenByNewThread().endsWith("origin"));
+    }
+
+    @Test
+    void aKeeperThatStaysServesWhileSomebodyHoldsTheMonitorOfItsParent() throws Exception {
+        takeOrigin("origin");
+        seenByNewThread();
+
+        synchronized (parent.getAcquire()) {
+            assertThat(parent.getAcquire().construct(value::get)).endsWith("origin");
+        }
+    }
+
+    @Test
+    void noJobIsLostWhileKeepersComeAndGo() {
+        ThreadParent shared = ThreadParent.withoutValues();
+
+        assertThat(IntStream.range(0, 2_000).parallel().mapToObj(job -> shared.construct(Thread::currentThread)))
+                .hasSize(2_000);
+        assertThat(shared).extracting("overdue").isNull();
+    }
+
     @Test
     void valuesThatTheKeeperCannotPassOnAreDropped() throws Exception {
         takeOrigin("origin");
         seenByNewThread();
         parent.getAcquire().construct(() -> "the spare is ready");
-        constructedOn.get(0).setUncaughtExceptionHandler((keeper, expected) -> {});
         failsToCopy.set(true);
 
         parent.getAcquire().stay(false);
