@@ -51,8 +51,8 @@ final class ArchitectureTest {
             "io.camelredlock.component",
             List.of(
                     "options",
-                    "engine",
                     "camel",
+                    "engine",
                     "outline",
                     "findings",
                     "balance",
