@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.MDC;
 
 /** Our threads inherit from the thread that first started Camel, and from no caller. */
 @Tag("camel-contract")
@@ -174,16 +175,20 @@ final class ThreadOriginIT {
 
     /** Shows what src-docs/reference/known-issues.md admits, and its advice. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aPoolThatTheApplicationWrapsOrGivesOtherThreadsNeedsASynchronousStep(boolean wraps) throws Exception {
-        camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
-            @Override
-            public ExecutorService newCachedThreadPool(ThreadFactory threads) {
-                return wraps
-                        ? Executors.unconfigurableExecutorService(super.newCachedThreadPool(threads))
-                        : Executors.newCachedThreadPool();
-            }
-        });
+    @ValueSource(strings = {"wrapped pool", "other threads", "listener"})
+    void aPoolThatTheApplicationWrapsOrGivesOtherThreadsNeedsASynchronousStep(String change) throws Exception {
+        if (change.equals("listener")) {
+            camel.getExecutorServiceManager().addThreadFactoryListener((source, factory) -> factory::newThread);
+        } else {
+            camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
+                @Override
+                public ExecutorService newCachedThreadPool(ThreadFactory threads) {
+                    return change.equals("wrapped pool")
+                            ? Executors.unconfigurableExecutorService(super.newCachedThreadPool(threads))
+                            : Executors.newCachedThreadPool();
+                }
+            });
+        }
         addRouteWithDynamicLock("timeout=60s");
         RouteBuilder.addRoutes(
                 camel,
@@ -361,7 +366,6 @@ final class ThreadOriginIT {
                                 () -> Thread.currentThread().getContextClassLoader(), routes))
                         .succeedsWithin(PATIENCE)
                         .isSameAs(ofApplication);
-                assertThat(seenOn(routes)).isEqualTo(ORIGIN);
             });
         }
     }
@@ -399,8 +403,25 @@ final class ThreadOriginIT {
         camel.getExecutorServiceManager().addThreadFactoryListener((source, factory) -> (CamelThreadFactory) factory);
         addRouteWithDynamicLock("timeout=60s");
         users.inProduction(camel::start);
+        users.as("ann", () -> seenOn(routeThreadsOf(camel)));
 
-        assertThat(users.call(camel, "direct:order")).isNotEmpty();
+        assertThatCallsSee(ORIGIN);
+    }
+
+    @Test
+    void soMayEachThreadOfAListener() throws Exception {
+        CompletableFuture<String> tick = new CompletableFuture<>();
+        camel.getExecutorServiceManager()
+                .addThreadFactoryListener((source, factory) -> task -> factory.newThread(() -> {
+                    MDC.put("pool", ((CamelThreadFactory) factory).getName());
+                    task.run();
+                }));
+        addService();
+        RouteBuilder.addRoutes(camel, r -> r.from("master:orders:timer:tick").process(any -> tick.complete("done")));
+
+        camel.start();
+
+        assertThat(tick).succeedsWithin(PATIENCE);
     }
 
     @Test

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * may be in a request, so our threads inherit nothing. All threads of an engine need the origin, even those that run no
  * code of the application, because they make others start, such as those of Spring's scheduler.
  *
- * <p>Only Camel's own factory of threads and ours run on the {@link ThreadParent}. Whatever the application has put
- * around Camel's factory runs on the thread that needs a new one, and has the last word.
+ * <p>Only Camel's own factory of threads and ours run on the {@link ThreadParent}. The application's listeners and factories
+ * of pools may cast Camel's factory to read its name, so they get it untouched. We then reach only a plain pool that still has it.
  */
 public final class ThreadOrigin extends LifecycleStrategySupport {
 
@@ -139,37 +139,33 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
         return factory instanceof CamelThreadFactory ? new OriginThreadFactory(factory, this::parent) : factory;
     }
 
-    /**
-     * Returns the pool that {@code ofCamel} asks Camel for, with threads that inherit from the origin. The application's own
-     * factory of pools may read the pool's name from Camel's factory of threads, so it must not get ours.
-     */
+    /** Returns the pool that {@code ofCamel} asks Camel for, with threads that inherit from the origin where we reach them. */
     <P> P pool(Supplier<P> ofCamel) {
         Object pools = context.getExecutorServiceManager().getThreadPoolFactory();
-        if (pools == null || pools.getClass().getName().startsWith("org.apache.camel.")) {
-            return withOurFactory(ofCamel);
-        }
-        P pool = ofCamel.get();
+        P pool = pools == null || isCamels(pools) ? withOurFactory(ofCamel) : ofCamel.get();
         if (pool instanceof ThreadPoolExecutor plain) {
             plain.setThreadFactory(aroundCamels(plain.getThreadFactory()));
         }
         return pool;
     }
 
-    /** Only a listener reaches the factory of a pool that is virtual, or that tracing wraps. Ours comes first, and acts once. */
+    /** Only a listener reaches the factory of a pool that is virtual, or that tracing wraps. */
     private <T> T withOurFactory(Supplier<T> ofCamel) {
-        AtomicReference<@Nullable Thread> asking = new AtomicReference<>(Thread.currentThread());
-        ThreadFactoryListener ours = (source, factory) ->
-                asking.compareAndSet(Thread.currentThread(), null) ? aroundCamels(factory) : factory;
         List<ThreadFactoryListener> listeners = listenersOf(context.getExecutorServiceManager());
+        if (!listeners.stream().allMatch(listener -> listener instanceof FirstListener || isCamels(listener))) {
+            return ofCamel.get();
+        }
+        ThreadFactoryListener ours = new FirstListener();
         listeners.add(0, ours);
         try {
-            return ofCamel.get();
-        } catch (ClassCastException listenerExpectsCamelsFactory) {
-            asking.set(null);
             return ofCamel.get();
         } finally {
             listeners.remove(ours);
         }
+    }
+
+    private static boolean isCamels(Object hook) {
+        return hook.getClass().getName().startsWith("org.apache.camel.");
     }
 
     @SuppressWarnings("unchecked")
@@ -177,5 +173,16 @@ public final class ThreadOrigin extends LifecycleStrategySupport {
         return PrivateFields.read(threads, "threadFactoryListeners", List.class) instanceof CopyOnWriteArrayList<?> list
                 ? (List<ThreadFactoryListener>) list
                 : new ArrayList<>();
+    }
+
+    /** Acts once, and only for the thread that made it, because others may ask Camel for their own pools meanwhile. */
+    private final class FirstListener implements ThreadFactoryListener {
+
+        private final AtomicReference<@Nullable Thread> asking = new AtomicReference<>(Thread.currentThread());
+
+        @Override
+        public ThreadFactory onNewThreadFactory(Object source, ThreadFactory factory) {
+            return asking.compareAndSet(Thread.currentThread(), null) ? aroundCamels(factory) : factory;
+        }
     }
 }

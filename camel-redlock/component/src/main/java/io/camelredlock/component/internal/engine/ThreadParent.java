@@ -87,7 +87,12 @@ final class ThreadParent {
 
     private synchronized void startKeeper() {
         if (!isRunning) {
-            keeper.start();
+            try {
+                keeper.start();
+            } catch (IllegalThreadStateException groupIsDestroyed) {
+                keeper = keeperAfter(groupIsDestroyed);
+                keeper.start();
+            }
             isRunning = true;
         }
     }
@@ -120,10 +125,15 @@ final class ThreadParent {
         try {
             return newKeeper(true);
         } catch (RuntimeException | Error notCopied) {
-            LOG.warn(
-                    "The threads of camel-redlock no longer inherit thread-local values, whose copy failed", notCopied);
-            return newKeeper(false);
+            return keeperAfter(notCopied);
         }
+    }
+
+    private Thread keeperAfter(Throwable lossOfValues) {
+        LOG.warn(
+                "The threads of camel-redlock no longer inherit thread-local values, which could not be passed on",
+                lossOfValues);
+        return newKeeper(false);
     }
 
     private Thread newKeeper(boolean inherits) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.internal.options.CapturedLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -17,11 +18,17 @@ import java.util.stream.IntStream;
 import org.apache.camel.util.concurrent.ThreadFactoryTypeAware;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Isolated("reads the log")
 @SuppressWarnings("ThreadLocalUsage") // each test has its own values
 final class OriginThreadFactoryTest {
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
 
     private final AtomicBoolean failsToCopy = new AtomicBoolean();
     private final AtomicBoolean failsToConstruct = new AtomicBoolean();
@@ -92,6 +99,13 @@ final class OriginThreadFactoryTest {
         assertThat(keeper.isAlive()).isFalse();
     }
 
+    private List<String> warnings() {
+        return log.text()
+                .lines()
+                .filter(line -> line.contains("WARN") && line.contains("ThreadParent"))
+                .toList();
+    }
+
     @Test
     void eachThreadIsAGrandchildOfTheOriginAndInheritsNothingFromEarlierTasks() throws Exception {
         takeOrigin("origin");
@@ -99,6 +113,7 @@ final class OriginThreadFactoryTest {
         for (int task = 0; task < 100; task++) {
             assertThat(seenByNewThread()).isEqualTo("copy of copy of origin");
         }
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -138,6 +153,7 @@ final class OriginThreadFactoryTest {
 
         awaitEndOfKeeper();
         assertThat(parent.getAcquire().construct(value::get)).endsWith("origin");
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -173,6 +189,7 @@ final class OriginThreadFactoryTest {
         }
 
         await().atMost(PATIENCE).until(() -> seenByNewThread().endsWith("origin"));
+        assertThat(warnings()).singleElement().asString().contains("over 5 s", "childValue");
     }
 
     @Test
@@ -183,6 +200,21 @@ final class OriginThreadFactoryTest {
         synchronized (parent.getAcquire()) {
             assertThat(parent.getAcquire().construct(value::get)).endsWith("origin");
         }
+    }
+
+    /** JUnit 4.13 does this after a test with a timeout. From Java 19, a group cannot be destroyed, and the values stay. */
+    @Test
+    @SuppressWarnings("removal")
+    void threadsStartAfterTheGroupOfTheOriginIsDestroyed() throws Exception {
+        ThreadGroup group = new ThreadGroup("test with a timeout");
+        Thread origin = new Thread(group, () -> takeOrigin("origin"));
+        origin.start();
+        origin.join();
+        group.destroy();
+        value.set("caller");
+
+        assertThat(seenByNewThread()).isEqualTo(group.isDestroyed() ? "none" : "copy of copy of origin");
+        assertThat(warnings()).hasSize(group.isDestroyed() ? 1 : 0);
     }
 
     @Test
@@ -205,5 +237,7 @@ final class OriginThreadFactoryTest {
 
         awaitEndOfKeeper();
         assertThat(parent.getAcquire().construct(value::get)).isEqualTo("none");
+        assertThat(warnings()).singleElement().asString().contains("no longer inherit thread-local values");
+        assertThat(log.text()).contains("cannot copy");
     }
 }
