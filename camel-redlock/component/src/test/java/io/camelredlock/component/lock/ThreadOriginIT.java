@@ -178,7 +178,9 @@ final class ThreadOriginIT {
     @ValueSource(strings = {"wrapped pool", "other threads", "listener"})
     void aPoolThatTheApplicationWrapsOrGivesOtherThreadsNeedsASynchronousStep(String change) throws Exception {
         if (change.equals("listener")) {
-            camel.getExecutorServiceManager().addThreadFactoryListener((source, factory) -> factory::newThread);
+            camel.getExecutorServiceManager()
+                    .addThreadFactoryListener(
+                            (source, factory) -> task -> factory.newThread(new FutureTask<>(task, null)));
         } else {
             camel.getExecutorServiceManager().setThreadPoolFactory(new DefaultThreadPoolFactory() {
                 @Override
