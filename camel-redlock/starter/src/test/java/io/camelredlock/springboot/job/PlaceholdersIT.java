@@ -2,6 +2,7 @@
 package io.camelredlock.springboot.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.springboot.OncePerTick;
@@ -10,16 +11,19 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.ClassUtils;
 
 /** A placeholder that stays as text in a prefix, a cluster id or a job's name gets a warning, and the text stays in use. */
 @Tag("thorough")
 @ExtendWith(OutputCaptureExtension.class)
 final class PlaceholdersIT {
+
+    /** The security policy of Camel 4.22 resolves every property below "camel" at startup. */
+    private static final boolean CAMEL_RESOLVES_ALL =
+            ClassUtils.isPresent("org.apache.camel.spring.boot.security.CamelSecurityPolicyAutoConfiguration", null);
 
     static class Sound extends JobMembers.Noting {
 
@@ -51,18 +55,20 @@ final class PlaceholdersIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"${UNSET_STAGE}", "{{stage}}"})
-    void warnsOfThePrefixAndOfTheClusterId(String text, CapturedOutput log) {
-        try (JobMembers members = new JobMembers(1)) {
-            RedlockClusterService service = start(members, "redlock-" + text + ":", text);
+    @Test
+    void warnsOfCamelsFormInThePrefixAndInTheClusterId(CapturedOutput log) {
+        assertWarnedAndKept("{{stage}}", log);
+    }
 
-            assertThat(warnings(log))
-                    .satisfiesExactly(
-                            line -> assertThat(line).contains("keyPrefix is [redlock-" + text + ":]", "two leaders"),
-                            line -> assertThat(line).contains("clusterId is [" + text + "]"));
-            assertThat(service.getKeyPrefix()).isEqualTo("redlock-" + text + ":");
-            assertThat(service.getClusterId()).isEqualTo(text);
+    @Test
+    void warnsOfAnUnsetVariableUnlessCamelRefusesIt(CapturedOutput log) {
+        if (CAMEL_RESOLVES_ALL) {
+            try (JobMembers members = new JobMembers(1)) {
+                assertThatThrownBy(() -> start(members, "redlock-${UNSET_STAGE}:", "${UNSET_STAGE}"))
+                        .hasMessageContainingAll("CamelSecurityPolicyAutoConfiguration", "UNSET_STAGE");
+            }
+        } else {
+            assertWarnedAndKept("${UNSET_STAGE}", log);
         }
     }
 
@@ -87,6 +93,19 @@ final class PlaceholdersIT {
                     .anyMatch(line -> line.contains("'deploy-#{@site.region}'"))
                     .anyMatch(line -> line.contains("'report-{{stage}}'"))
                     .allMatch(line -> line.contains("${...}") && line.contains("stop all members first"));
+        }
+    }
+
+    private static void assertWarnedAndKept(String text, CapturedOutput log) {
+        try (JobMembers members = new JobMembers(1)) {
+            RedlockClusterService service = start(members, "redlock-" + text + ":", text);
+
+            assertThat(warnings(log))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("keyPrefix is [redlock-" + text + ":]", "two leaders"),
+                            line -> assertThat(line).contains("clusterId is [" + text + "]"));
+            assertThat(service.getKeyPrefix()).isEqualTo("redlock-" + text + ":");
+            assertThat(service.getClusterId()).isEqualTo(text);
         }
     }
 
