@@ -28,7 +28,7 @@ import org.springframework.core.io.ClassPathResource;
 @Tag("after-camel-4.14") // two released classes implement an interface that Camel 4.14 lacks
 final class ReleasedApiTest {
 
-    private static final String NEWEST = "0.12.0/";
+    private static final String NEWEST = "0.13.0/";
 
     @ParameterizedTest
     @ValueSource(
