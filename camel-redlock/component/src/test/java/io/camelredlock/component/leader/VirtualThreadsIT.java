@@ -11,6 +11,7 @@ import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
@@ -32,16 +33,64 @@ class VirtualThreadsIT {
     void aStepThatComputesForLongerThanTheTtlKeepsItsLockAndTheLeadership() {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (RedisNodes redis = RedisNodes.start(1);
-                JvmProcess member = JvmProcess.of(Member.class)
-                        .jvmOptions(
-                                "-Dcamel.threads.virtual.enabled=true", "-Djdk.virtualThreadScheduler.parallelism=1")
-                        .arguments(redis.addresses())
-                        .onLine(lines::add)
-                        .start()) {
+                JvmProcess member = onOneCarrier(Member.class, redis, lines)) {
             await().atMost(PATIENCE.multipliedBy(2))
                     .until(() -> !member.isAlive() || lines.stream().anyMatch(line -> line.startsWith(RESULT)));
 
             assertThat(lines).contains(RESULT + "leads after a step on a VirtualThread");
+        }
+    }
+
+    @Test
+    void aLeaderThatLosesItsTermStopsItsRoutesWhileAStepOccupiesTheCarrier() {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        try (RedisNodes redis = RedisNodes.start(1);
+                JvmProcess member = onOneCarrier(BusyLeader.class, redis, lines)) {
+            await().until(() -> lines.contains("computes"));
+
+            redis.get(0).kill();
+
+            await().until(() -> !member.isAlive() || lines.contains("stands still"));
+            assertThat(lines).contains("stands still");
+        }
+    }
+
+    private static JvmProcess onOneCarrier(Class<?> main, RedisNodes redis, List<String> lines) {
+        return JvmProcess.of(main)
+                .jvmOptions("-Dcamel.threads.virtual.enabled=true", "-Djdk.virtualThreadScheduler.parallelism=1")
+                .arguments(redis.addresses())
+                .onLine(lines::add)
+                .start();
+    }
+
+    private static CamelContext memberOf(String nodes) throws Exception {
+        RedlockClusterService cluster = new RedlockClusterService();
+        cluster.setNodes(nodes);
+        CamelContext camel = new DefaultCamelContext();
+        camel.addService(cluster);
+        return camel;
+    }
+
+    /** Computes for ever once it leads, and reports when its timer, which has a platform thread, no longer fires. */
+    public static final class BusyLeader {
+
+        private BusyLeader() {}
+
+        public static void main(String[] arguments) throws Exception {
+            AtomicLong firings = new AtomicLong();
+            CamelContext camel = memberOf(arguments[0]);
+            RouteBuilder.addRoutes(camel, routes -> {
+                routes.from("master:orders:timer:orders?period=100").process(exchange -> firings.incrementAndGet());
+                routes.from("direct:report").threads().process(exchange -> {
+                    System.out.println("computes");
+                    Member.compute(Duration.ofHours(1));
+                });
+            });
+            camel.start();
+            await().forever().until(() -> firings.get() > 0);
+            new Thread(() -> camel.createProducerTemplate().sendBody("direct:report", "")).start();
+            await().forever().pollInterval(Duration.ofSeconds(3)).until(() -> firings.getAndSet(0) == 0);
+            System.out.println("stands still");
         }
     }
 
@@ -51,10 +100,8 @@ class VirtualThreadsIT {
         private Member() {}
 
         public static void main(String[] arguments) throws Exception {
-            RedlockClusterService cluster = new RedlockClusterService();
-            cluster.setNodes(arguments[0]);
-            CamelContext camel = new DefaultCamelContext();
-            camel.addService(cluster);
+            CamelContext camel = memberOf(arguments[0]);
+            RedlockClusterService cluster = camel.hasService(RedlockClusterService.class);
             RouteBuilder.addRoutes(camel, routes -> {
                 routes.onException(Exception.class).process(failed -> System.out.println(RESULT + "failed"));
                 routes.from("master:reports:timer:report?repeatCount=1")
