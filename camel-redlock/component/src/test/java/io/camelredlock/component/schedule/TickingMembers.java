@@ -70,6 +70,14 @@ final class TickingMembers implements AutoCloseable {
             return lost || (member.killed != null && member.killed - began < TickingJvm.TTL.toNanos());
         }
 
+        /** Whether the run ended after the other had begun, although its member was never frozen meanwhile. */
+        boolean overlapsWithoutExcuse(Run later) {
+            Long end = ended;
+            return end != null
+                    && end > later.began
+                    && member.freezes.stream().noneMatch(time -> time > began && time < end);
+        }
+
         @Override
         public String toString() {
             return schedule + " " + Instant.ofEpochMilli(tick) + " on " + member.process;
@@ -80,6 +88,7 @@ final class TickingMembers implements AutoCloseable {
     final class Member {
 
         final AtomicLong droppedInLog = new AtomicLong();
+        final List<Long> freezes = new CopyOnWriteArrayList<>();
         final AtomicLong droppedCount = new AtomicLong();
         final JvmProcess process = JvmProcess.of(TickingJvm.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx96m")
@@ -97,6 +106,11 @@ final class TickingMembers implements AutoCloseable {
             killed = now;
             process.kill();
             return now;
+        }
+
+        void freeze() {
+            process.freeze();
+            freezes.add(System.nanoTime());
         }
 
         private void said(String line) {

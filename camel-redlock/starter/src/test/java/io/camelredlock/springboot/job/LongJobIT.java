@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot.job;
+
+import static io.camelredlock.springboot.job.JobMembers.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.core.Redlock;
+import io.camelredlock.springboot.CurrentTick;
+import io.camelredlock.springboot.OncePerTick;
+import io.camelredlock.testkit.RedisNode;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+
+/** A method works for longer than a takeover wait, or than the stop of its application. All options have their defaults. */
+@Tag("slow")
+@Tag("lengthy")
+final class LongJobIT {
+
+    private static final Duration WORK = Duration.ofMinutes(1);
+
+    /** Its only tick is due at the start. On the first member it works until the test lets it end. */
+    static class Report extends JobMembers.Noting {
+
+        @Scheduled(fixedRate = 3_650L * 24 * 3_600_000)
+        @OncePerTick("report")
+        public void write() {
+            note(member() + " begins");
+            while (member().equals("first") && members.mayEnd.getCount() > 0) {
+                JobMembers.work(20);
+                Thread.interrupted(); // A stop interrupts the scheduler's threads, and this job does not listen.
+            }
+            note(member() + (CurrentTick.get().isLost() ? " ends without its lock" : " ends"));
+        }
+    }
+
+    /** The scheduler that Spring Boot takes for virtual threads. No stop waits for it. */
+    static class UnawaitedScheduler {
+
+        @Bean
+        SimpleAsyncTaskScheduler taskScheduler() {
+            return new SimpleAsyncTaskScheduler();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theRepeatAfterARestartOfRedisBeginsOnlyWhenTheRunHasEnded(int servers) {
+        try (JobMembers members = new JobMembers(servers)) {
+            startBoth(members, List.of(Report.class));
+
+            members.nodes.forEach(RedisNode::kill);
+            members.nodes.forEach(RedisNode::restartEmpty);
+
+            soon().during(WORK).atMost(WORK.multipliedBy(2)).until(() -> members.notes.size() == 1);
+            members.mayEnd.countDown();
+            members.awaitNotes("second", 2);
+            assertThat(members.notes)
+                    .containsExactly("first begins", "first ends without its lock", "second begins", "second ends");
+        }
+    }
+
+    @Test
+    void aStopThatDoesNotWaitForTheJobLeavesItsLockToExpire() {
+        try (JobMembers members = new JobMembers(1)) {
+            ConfigurableApplicationContext first = startBoth(members, List.of(Report.class, UnawaitedScheduler.class));
+            RedisNode redis = members.nodes.get(0);
+            String token = redis.get("redlock:report").orElseThrow();
+
+            first.close();
+
+            assertThat(redis.get("redlock:report")).contains(token);
+            assertThat(members.notes).containsExactly("first begins");
+            members.awaitNotes("second", 2);
+        }
+    }
+
+    private static ConfigurableApplicationContext startBoth(JobMembers members, List<Class<?>> beans) {
+        ConfigurableApplicationContext first = members.start(beans, "member=first");
+        members.awaitNotes("first begins", 1);
+        Redlock second = members.start(beans, "member=second").getBean(Redlock.class);
+        soon().until(() -> second.waiters() > 0);
+        return first;
+    }
+}
