@@ -171,6 +171,11 @@ public final class WorkEnd {
         return openIn(exchange).contains(this);
     }
 
+    /** Whether the work ends with the unit of work of the exchange, which a copy may share with the one that began it. */
+    public synchronized boolean endsWithUnitOf(Exchange exchange) {
+        return isRunningIn(exchange, machine);
+    }
+
     public static boolean isOpenIn(Exchange exchange) {
         return !openIn(exchange).isEmpty();
     }
@@ -294,9 +299,15 @@ public final class WorkEnd {
     }
 
     private void undoIfRunningIn(Exchange exchange, WorkEndStateMachine state) {
-        if (state.running().stream().map(LegEnd::new).anyMatch(exchange.getExchangeExtension()::containsOnCompletion)) {
+        if (isRunningIn(exchange, state)) {
             state.rolledBackSilently();
         }
+    }
+
+    private boolean isRunningIn(Exchange exchange, WorkEndStateMachine state) {
+        return state.running().stream()
+                .map(LegEnd::new)
+                .anyMatch(exchange.getExchangeExtension()::containsOnCompletion);
     }
 
     /**

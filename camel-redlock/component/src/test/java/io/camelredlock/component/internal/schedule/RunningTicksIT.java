@@ -42,7 +42,8 @@ class RunningTicksIT extends OneLockContext {
         ticks.add(
                 name,
                 job.begin(Instant.ofEpochSecond(1), job.request(), false).join().orElseThrow(),
-                work);
+                work,
+                () -> false);
         return work;
     }
 }
