@@ -44,7 +44,7 @@ final class AdoptRound implements Round.Handler {
     private final HandoverTicket handover;
     private final LeaseRequest request;
     private final GrantedNodes grants;
-    private final BitSet full = new BitSet();
+    private final BitSet countedForGiver = new BitSet();
 
     AdoptRound(NodeGroup nodes, LeaseRegistry leases, HandoverTicket handover, AcquireContext caller) {
         this.nodes = nodes;
@@ -53,8 +53,8 @@ final class AdoptRound implements Round.Handler {
         this.request = caller.request();
         this.grants = new GrantedNodes(nodes, leases, caller);
         for (int node = 0; node < nodes.size(); node++) {
-            full.set(node, share(node).isFull());
-            grants.inherit(node, share(node).tokens());
+            countedForGiver.set(node, giversPartOn(node).isFull());
+            grants.inherit(node, giversPartOn(node).tokens());
         }
     }
 
@@ -76,8 +76,10 @@ final class AdoptRound implements Round.Handler {
     CompletableFuture<Optional<HeldLease>> run(int ties, boolean mayRetry) {
         List<Long> proposals = trust.proposeFences(request);
         IntFunction<@Nullable Command> adopt =
-                node -> share(node).tokens().isEmpty() ? null : swap(share(node).tokens(), grants.token(), proposals);
-        return grants.undoUnlessHeld(grants.ask(adopt, this, (node, grant) -> full.get(node))
+                node -> giversPartOn(node).tokens().isEmpty()
+                        ? null
+                        : swap(giversPartOn(node).tokens(), grants.token(), proposals);
+        return grants.undoUnlessHeld(grants.ask(adopt, this, (node, grant) -> countedForGiver.get(node))
                 .thenCompose(votes -> {
                     grants.relyOn(counted(votes));
                     return grants.agreeOnFences();
@@ -92,12 +94,12 @@ final class AdoptRound implements Round.Handler {
      */
     private Optional<HeldLease> backOff(int ties, boolean mayRetry, List<Long> proposals) {
         // A majority of refusals may come from several rivals. Usually one has won, so that is worth only one retry.
-        boolean mayWin = !isGone() || (ties == 0 && grants.votes().granted().intersects(full));
+        boolean mayWin = !isGone() || (ties == 0 && grants.votes().granted().intersects(countedForGiver));
         if (!mayRetry || ties == RETRIES || !mayWin || grants.isQuorum() || !isContested(grants.votes())) {
             throw failure(ties > 0);
         }
         grants.mayHaveGranted().stream().forEach(node -> {
-            List<Token> given = share(node).tokens();
+            List<Token> given = giversPartOn(node).tokens();
             nodes.send(node, swap(List.of(grants.token()), given.get(given.size() - 1), proposals));
         });
         return Optional.empty();
@@ -108,13 +110,13 @@ final class AdoptRound implements Round.Handler {
         return nodes.command(Verb.ADOPT, request.resources(), tokens, request.ttl(), proposals);
     }
 
-    private HandoverTicket.Share share(int node) {
+    private HandoverTicket.Share giversPartOn(int node) {
         return handover.share(nodes.name(node));
     }
 
     @Override
     public Vote judged(int node, Vote vote) {
-        return Votes.ifKept(vote, share(node).isKeptIn(trust.incarnation(vote)));
+        return Votes.ifKept(vote, giversPartOn(node).isKeptIn(trust.incarnation(vote)));
     }
 
     /**
@@ -124,7 +126,7 @@ final class AdoptRound implements Round.Handler {
     @Override
     public boolean isDecided(Votes votes) {
         BitSet outstanding = votes.outstanding();
-        outstanding.and(full);
+        outstanding.and(countedForGiver);
         return nodes.quorum().isReachedBy(counted(votes))
                 || (!isContested(votes) && !nodes.quorum().isReachedBy(counted(votes), outstanding));
     }
@@ -134,12 +136,12 @@ final class AdoptRound implements Round.Handler {
         BitSet taken = votes.lostAs(Answer.OTHER);
         BitSet missing = votes.nodes(Vote.Kind.LOST);
         missing.andNot(taken);
-        return taken.intersects(full) && nodes.quorum().isReachedWithout(missing, full);
+        return taken.intersects(countedForGiver) && nodes.quorum().isReachedWithout(missing, countedForGiver);
     }
 
     private BitSet counted(Votes votes) {
         BitSet granted = trust.withRightClocks(votes.granted());
-        granted.and(full);
+        granted.and(countedForGiver);
         return granted;
     }
 
@@ -167,10 +169,10 @@ final class AdoptRound implements Round.Handler {
     }
 
     private boolean isGone() {
-        return !nodes.quorum().isReachedWithout(grants.votes().nodes(Vote.Kind.LOST), full);
+        return !nodes.quorum().isReachedWithout(grants.votes().nodes(Vote.Kind.LOST), countedForGiver);
     }
 
     private boolean isRefusedAs(String reason) {
-        return grants.votes().lostAs(reason).intersects(full);
+        return grants.votes().lostAs(reason).intersects(countedForGiver);
     }
 }

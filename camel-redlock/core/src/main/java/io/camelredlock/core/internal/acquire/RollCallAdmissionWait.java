@@ -18,22 +18,22 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With {@code takeover=rollCall}, keeps an attempt back until the member may hold locks on the node's present data
- * (S-P2). It sends nothing. Confined to the serial executor of the caller.
+ * With {@code takeover=rollCall}, keeps an attempt back until the roll call has admitted the member, which may then
+ * hold locks on the node's present data (S-P2). It sends nothing. Confined to the serial executor of the caller.
  */
 final class RollCallAdmissionWait {
 
     private final NodeGroup nodes;
-    private final RollCallSender roll;
+    private final RollCallSender rollCall;
     private final AcquireContext caller;
     private final BooleanSupplier isClosed;
     private final ResettableTimer next;
     private final long startNanos;
     private final CompletableFuture<Optional<AttemptResult>> refusal = new CompletableFuture<>();
 
-    RollCallAdmissionWait(NodeGroup nodes, RollCallSender roll, AcquireContext caller, BooleanSupplier isClosed) {
+    RollCallAdmissionWait(NodeGroup nodes, RollCallSender rollCall, AcquireContext caller, BooleanSupplier isClosed) {
         this.nodes = nodes;
-        this.roll = roll;
+        this.rollCall = rollCall;
         this.caller = caller;
         this.isClosed = isClosed;
         this.next = new ResettableTimer(nodes.timers(), caller.serial());
@@ -47,14 +47,14 @@ final class RollCallAdmissionWait {
     }
 
     private void look() {
-        RollCallOutlook outlook = roll.outlook();
+        RollCallOutlook outlook = rollCall.outlook();
         long nowNanos = nodes.timers().nowNotAhead();
         if (isClosed.getAsBoolean() || caller.done().isDone()) {
             refusal.completeExceptionally(new RedlockClosedException());
         } else if (outlook.phase() == RollCallOutlook.Phase.OPEN) {
             refusal.complete(Optional.empty());
         } else if (outlook.phase() == RollCallOutlook.Phase.UNANSWERED
-                || roll.failure().isPresent()) {
+                || rollCall.failure().isPresent()) {
             awaitNode(nowNanos);
         } else {
             awaitMembers(outlook, caller.giveUpNanos() - nowNanos);
@@ -67,7 +67,7 @@ final class RollCallAdmissionWait {
         if (LeaseValidity.later(caller.giveUpNanos(), startNanos + timeoutNanos) - nowNanos > 0) {
             next.set(nowNanos - startNanos < timeoutNanos ? timeoutNanos / 20 : timeoutNanos / 2, this::look);
         } else {
-            Vote silent = Votes.unanswered(nodes.name(0), roll.failure().orElse("no answer to the roll call"));
+            Vote silent = Votes.unanswered(nodes.name(0), rollCall.failure().orElse("no answer to the roll call"));
             refuse(Votes.none(1).with(0, silent), null);
         }
     }

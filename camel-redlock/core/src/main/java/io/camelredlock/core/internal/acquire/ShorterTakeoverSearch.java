@@ -13,9 +13,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether another attempt could win nodes that spare it a takeover wait (S-A7). Contenders divide the nodes among themselves,
- * so the winner of a round often has a node that has just restarted, while a loser has a clean one for a moment. The answer only
- * chooses between waiting and trying again, so a wrong one can delay a holder but never create a second one.
+ * Finds out whether another attempt could win nodes that spare it a takeover wait (S-A7). Contenders divide the nodes
+ * among themselves, so the winner of a round often has a node that has just restarted, while a loser briefly has a
+ * <i>clean</i> one, whose grant rules out an earlier holder. The answer only chooses between waiting and trying again,
+ * so a wrong one can delay a holder but never create a second one.
  *
  * <p>The arrays are indexed by node and hold null where a node did not grant.
  */

@@ -17,18 +17,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the nodes that did not answer an attempt, while the attempt sits out its takeover wait (S-A7). Without this, one late reply of
- * a clean node would cost the whole wait. Confined to the serial executor of the caller.
+ * Watches the nodes that did not answer an attempt, while the attempt sits out its takeover wait (S-A7). Without this,
+ * one late reply of a node that can rule out an earlier holder would cost the whole wait. Confined to the serial
+ * executor of the caller.
  */
 final class SilentNodeWatch {
 
     private final NodeGroup nodes;
     private final NodeTrust trust;
     private final AcquireContext caller;
-    private final ShorterTakeoverSearch shorter;
+    private final ShorterTakeoverSearch shorterSearch;
     private final long endNanos;
     private final ResettableTimer next;
-    private final BitSet missed = new BitSet();
+    private final BitSet silent = new BitSet();
     private final @Nullable GrantTrust[] granted;
     private @Nullable GrantTrust[] possible;
     private Runnable whenShorter = () -> {};
@@ -37,7 +38,7 @@ final class SilentNodeWatch {
         this.nodes = nodes;
         this.trust = nodes.trust();
         this.caller = caller;
-        this.shorter = new ShorterTakeoverSearch(nodes);
+        this.shorterSearch = new ShorterTakeoverSearch(nodes);
         this.granted = granted;
         this.possible = granted;
         this.endNanos = endNanos;
@@ -47,29 +48,29 @@ final class SilentNodeWatch {
     /** Runs the action once the nodes without a vote offer a shorter wait. */
     void watch(Votes votes, Runnable action) {
         whenShorter = action;
-        possible = shorter.withContested(granted, votes);
+        possible = shorterSearch.withContested(granted, votes);
         for (int node = 0; node < nodes.size(); node++) {
-            missed.set(node, possible[node] == null && !votes.answered().get(node));
+            silent.set(node, possible[node] == null && !votes.answered().get(node));
         }
         askLater();
     }
 
     void stop() {
-        missed.clear();
+        silent.clear();
         next.cancel();
     }
 
     private void askLater() {
         @Nullable GrantTrust[] atBest = possible.clone();
-        missed.stream().forEach(node -> atBest[node] = GrantTrust.CLEAN);
-        if (!missed.isEmpty() && shorter.isOfferedBy(atBest, endNanos)) {
+        silent.stream().forEach(node -> atBest[node] = GrantTrust.CLEAN);
+        if (!silent.isEmpty() && shorterSearch.isOfferedBy(atBest, endNanos)) {
             next.set(nodes.timeout().toNanos() / 2, this::ask);
         }
     }
 
     private void ask() {
         BitSet asked = trust.histories().voting();
-        asked.and(missed);
+        asked.and(silent);
         if (asked.isEmpty()) {
             askLater();
             return;
@@ -81,17 +82,17 @@ final class SilentNodeWatch {
                 round.ask(node -> asked.get(node) ? inspect : null),
                 (votes, failure) -> caller.serial().run(() -> {
                     round.withdrawUnwritten();
-                    if (failure == null && !missed.isEmpty()) {
+                    if (failure == null && !silent.isEmpty()) {
                         judge(votes);
                     }
                 }));
     }
 
     private void judge(Votes votes) {
-        possible = shorter.withContested(possible, votes);
+        possible = shorterSearch.withContested(possible, votes);
         votes.each(Vote.Kind.GRANTED, (vote, node) -> possible[node] = trust.judge(node, vote));
-        missed.andNot(votes.answered());
-        if (shorter.isOfferedBy(possible, endNanos) && endsAtAFixedTime()) {
+        silent.andNot(votes.answered());
+        if (shorterSearch.isOfferedBy(possible, endNanos) && endsAtAFixedTime()) {
             whenShorter.run();
         } else {
             askLater();
