@@ -21,7 +21,7 @@ public final class Campaign {
 
     private static final Logger LOG = LoggerFactory.getLogger(Campaign.class);
 
-    private final AcquisitionStarter registry;
+    private final AcquisitionStarter acquisitions;
     private final LeaseRequest request;
     private final InlineSerialExecutor serial;
     private final Consumer<Optional<HeldLease>> whenOver;
@@ -30,12 +30,12 @@ public final class Campaign {
 
     /** {@code whenOver} gets the lease, or empty if the attempts failed. {@code observer} sees every attempt. */
     public Campaign(
-            AcquisitionStarter registry,
+            AcquisitionStarter acquisitions,
             LeaseRequest request,
             InlineSerialExecutor serial,
             Consumer<Optional<HeldLease>> whenOver,
             Consumer<AttemptResult> observer) {
-        this.registry = registry;
+        this.acquisitions = acquisitions;
         this.request = request;
         this.serial = serial;
         this.whenOver = whenOver;
@@ -43,11 +43,11 @@ public final class Campaign {
     }
 
     public void compete() {
-        follow(registry.compete(request, observer));
+        follow(acquisitions.compete(request, observer));
     }
 
     public void observe() {
-        follow(registry.observe(request, observer));
+        follow(acquisitions.observe(request, observer));
     }
 
     public boolean isRunning() {
