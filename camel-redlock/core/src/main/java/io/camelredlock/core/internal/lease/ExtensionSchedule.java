@@ -11,12 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When the engine extends a lease by itself, and to which ttl (S-L3). All leases of an engine are due on one grid, so that more
- * leases need no more round trips. Confined to the serial executor of the lease.
+ * Decides when the engine extends a lease by itself, and to which ttl (S-L3). The extensions of all leases fall due on
+ * multiples of one interval, the <i>grid</i>, so that more leases need no more round trips. Confined to the serial
+ * executor of the lease.
  */
 final class ExtensionSchedule {
 
-    /** A lock that is held only briefly is released within this time, and so costs no extra round. */
+    /**
+     * The longest delay of an extension that is brought forward. A lock that is held only briefly is released within
+     * this time, and so costs no extra round.
+     */
     private static final long SOON_NANOS = Duration.ofMillis(20).toNanos();
 
     private static final Logger LOG = LoggerFactory.getLogger(ExtensionSchedule.class);

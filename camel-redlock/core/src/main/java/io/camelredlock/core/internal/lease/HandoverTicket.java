@@ -30,11 +30,11 @@ import java.util.zip.CRC32;
  */
 public record HandoverTicket(List<Held> resources, long ttlMillis, List<Share> nodes) {
 
-    /** Names the version of the format. */
     /** A hand-over string stores the index in this list, so only append to it. */
     private static final List<Resource.Space> SPACES =
             List.of(Resource.Space.LOCK, Resource.Space.LEADERSHIP, Resource.Space.MEMBERS, Resource.Space.ONCE);
 
+    /** Names the version of the format. */
     private static final String PREFIX = "redlock1.";
 
     /** One resource of the lease. */

@@ -23,7 +23,7 @@ final class Healer {
 
     private final NodeGroup nodes;
     private final LeaseState lease;
-    private final LeaseKeysOnNodes copies;
+    private final LeaseKeysOnNodes keysOnNodes;
     private final Runnable confirm;
     private boolean busy;
     private boolean healedBefore;
@@ -33,14 +33,14 @@ final class Healer {
     Healer(NodeGroup nodes, LeaseState lease, Runnable confirm) {
         this.nodes = nodes;
         this.lease = lease;
-        this.copies = lease.copies();
+        this.keysOnNodes = lease.copies();
         this.confirm = confirm;
     }
 
     /** Heals after a successful extension, at most once per node timeout. Returns whether a heal is running. */
     boolean heal() {
         if (busy
-                || copies.isWhole()
+                || keysOnNodes.isWhole()
                 || lease.hasEnded()
                 || (healedBefore && nextNanos - nodes.timers().now() > 0)) {
             return busy;
@@ -58,9 +58,9 @@ final class Healer {
      * some of several resources.
      */
     private void removeLeftovers(int node) {
-        if (copies.wasIssued(node)) {
-            nodes.send(node, nodes.removal(Verb.UNDO, lease.request().resources(), copies.tokens(node)));
-            copies.undone(node); // or a node that is down for long would collect thousands of tokens
+        if (keysOnNodes.wasIssued(node)) {
+            nodes.send(node, nodes.removal(Verb.UNDO, lease.request().resources(), keysOnNodes.tokens(node)));
+            keysOnNodes.undone(node); // or a node that is down for long would collect thousands of tokens
         }
     }
 
@@ -68,16 +68,19 @@ final class Healer {
 
         private final Map<Integer, Token> tokens = new HashMap<>();
 
-        /** Sends nothing once the lease has ended: a heal behind the release would block the lock. */
+        /**
+         * Returns the command that restores the keys on a node that lacks them, or null. It sends nothing once the
+         * lease has ended: a heal behind the release would block the lock.
+         */
         private @Nullable Command command(int node) {
-            if (copies.isPresent(node) || !lease.isValid()) {
+            if (keysOnNodes.isPresent(node) || !lease.isValid()) {
                 return null;
             }
             Duration ttl = lease.validity().drift().plusNanos(lease.remainingNanos());
             removeLeftovers(node);
             Token token = nodes.newToken();
             tokens.put(node, token);
-            copies.issued(node, token);
+            keysOnNodes.issued(node, token);
             return nodes.command(Verb.HEAL, lease.request().resources(), List.of(token), ttl, lease.fences());
         }
 
@@ -90,7 +93,7 @@ final class Healer {
         public void decided(Votes votes) {
             busy = false;
             votes.each(Vote.Kind.GRANTED, this::joined);
-            if (copies.awaitsConfirmation()) {
+            if (keysOnNodes.awaitsConfirmation()) {
                 confirm.run();
             }
         }
@@ -105,7 +108,7 @@ final class Healer {
         private void joined(Vote grant, int node) {
             Token token = tokens.get(node);
             if (token != null && lease.isValid()) {
-                copies.joined(node, token, nodes.trust().incarnation(grant), false);
+                keysOnNodes.joined(node, token, nodes.trust().incarnation(grant), false);
             }
         }
     }
