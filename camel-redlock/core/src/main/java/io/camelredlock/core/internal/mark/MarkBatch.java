@@ -12,10 +12,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Runs one round for each of many keys, a slice at a time (S-W9). The nodes put the commands of a slice into a few writes.
+ * Runs one round for each of many keys, to read or write their marks of finished work (S-W9). It sends a slice of the
+ * keys at a time, whose commands the nodes put into a few writes.
  *
- * <p>A key that fails goes to the end of the queue, so that it holds up no other. Only a slice in which every key has failed
- * fails the attempt. Confined to one thread at a time: a slice begins when the one before it has ended.
+ * <p>A key that fails goes to the end of the queue, so that it holds up no other. Only a slice in which every key has
+ * failed fails the attempt. Confined to one thread at a time: a slice begins when the one before it has ended.
  */
 public final class MarkBatch<T> {
 

@@ -8,7 +8,12 @@ import io.camelredlock.core.internal.config.Digests;
 import io.camelredlock.core.internal.config.LogEscaping;
 import java.nio.ByteBuffer;
 
-/** Turns the keys of one name into resources, so that no two keys share one (S-W1). Immutable. */
+/**
+ * Names the two resources of each key of work: the lease on the work in progress, and the <i>mark</i> that records
+ * finished work. No two keys share a resource (S-W1). Immutable.
+ *
+ * @param name the name under which the members share a set of keys, such as that of a repository
+ */
 public record MarkNames(String name) {
 
     private static final int LONGEST_NAME = 200;
@@ -49,7 +54,10 @@ public record MarkNames(String name) {
         return name + ":" + HASHED + Digests.hex("SHA-256", chars.array());
     }
 
-    /** Most keys are ASCII, and need no trial encoding. */
+    /**
+     * Whether the text survives UTF-8 unchanged and is short enough for a resource. Most keys are ASCII, and need no
+     * trial encoding.
+     */
     private static boolean fitsUtf8(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > Byte.MAX_VALUE) {

@@ -5,9 +5,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a quorum has answered to the read of a mark.
+ * What a quorum has answered to the read of a mark, which is the record of finished work.
  *
- * @param sinceClearMillis the shortest time since the last clear of its name that a node reports; 0 if one cannot tell
+ * @param number the highest number that a node has for the mark; empty if none has the mark
+ * @param sinceClearMillis the shortest time that a node reports since somebody cleared all marks of this name; 0 if a
+ *     node cannot tell
  */
 public record MarkReading(OptionalLong number, long sinceClearMillis) {
 

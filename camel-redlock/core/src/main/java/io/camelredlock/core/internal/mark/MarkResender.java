@@ -18,12 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the marks of finished work that the nodes have not taken so far, because they are full or away (S-W10). Thread-safe.
+ * Sends the marks of finished work that the nodes have not taken so far, because they are full or away (S-W10).
+ * Thread-safe.
  *
- * <p>Each mark goes out as a copy, once per extension period and whenever a node returns, for an hour. A node ignores a copy
- * soon after a forget or clear, so any member can end the attempts of one that has its lease. A member that has lost its
- * lease may have been cut off for longer. It therefore reads first, and the answers say when the name was last cleared. A
- * forget leaves no such trace.
+ * <p>Each mark goes out as a {@linkplain MarkRounds#copy copy}, once per extension period and whenever a node returns,
+ * for an hour. A node ignores a copy soon after somebody has forgotten that mark or cleared all marks of its name. So
+ * any member can end the attempts of one that still has its lease on the work. A member that has lost its lease may
+ * have been cut off for longer. It therefore reads first, and the answers say when the name was last cleared. A forget
+ * leaves no such trace.
  */
 public final class MarkResender {
 
@@ -67,7 +69,10 @@ public final class MarkResender {
         }
     }
 
-    /** A slice at a time, like a {@link MarkBatch}, and only while the nodes take some. */
+    /**
+     * Sends the marks from this index on: a slice at a time, like a {@link MarkBatch}, and only while the nodes take
+     * some.
+     */
     private void sendFrom(int from, List<Pending> all) {
         List<Pending> slice = all.subList(from, Math.min(all.size(), from + MarkBatch.SLICE));
         CompletableFuture<?>[] sent = slice.stream().map(Pending::send).toArray(CompletableFuture<?>[]::new);

@@ -22,14 +22,14 @@ public final class MarkRetries {
     private final RedlockOptions options;
     private final Set<Runnable> paused = Collections.synchronizedSet(new LinkedHashSet<>());
     private final UnwrittenMarks unwritten;
-    private final MarkResender pending;
+    private final MarkResender resender;
     private volatile boolean closed;
 
     public MarkRetries(Timers timers, RedlockOptions options) {
         this.timers = timers;
         this.options = options;
         this.unwritten = new UnwrittenMarks(timers, options.longestMaxTtl());
-        this.pending = new MarkResender(timers, options, unwritten);
+        this.resender = new MarkResender(timers, options, unwritten);
     }
 
     /** The marks of this member that the nodes may still lack. */
@@ -41,7 +41,7 @@ public final class MarkRetries {
     public void nodeIsAvailable() {
         if (!paused.isEmpty() || unwritten.hadAnyLately()) {
             timers.after(0, () -> {
-                pending.sendAll();
+                resender.sendAll();
                 List.copyOf(paused).forEach(this::resume);
             });
         }
@@ -49,7 +49,7 @@ public final class MarkRetries {
 
     /** The writes for which no caller waits any more. */
     public MarkResender pending() {
-        return pending;
+        return resender;
     }
 
     /** Completes like the first round that has a quorum, or like the last one. */
@@ -108,7 +108,7 @@ public final class MarkRetries {
     public CompletableFuture<Void> close() {
         closed = true;
         List.copyOf(paused).forEach(this::resume);
-        pending.close();
+        resender.close();
         return CompletableFuture.completedFuture(null);
     }
 }

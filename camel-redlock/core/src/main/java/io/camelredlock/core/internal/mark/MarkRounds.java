@@ -20,7 +20,13 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads, writes, forgets and clears marks, each in one round (S-W). Immutable. */
+/**
+ * Reads, writes, forgets and clears marks, each in one round (S-W). A <i>mark</i> records that the work on a key is
+ * finished, and holds a number that only rises. To <i>forget</i> is to delete one mark, and to <i>clear</i> is to void
+ * all marks of a name. Immutable.
+ *
+ * @param retention how long the nodes keep a mark
+ */
 public record MarkRounds(NodeGroup nodes, Duration retention) {
 
     public MarkRounds {
@@ -65,7 +71,10 @@ public record MarkRounds(NodeGroup nodes, Duration retention) {
                 .thenAccept(votes -> requireQuorum("writing ", mark, votes));
     }
 
-    /** Completes with whether a quorum has the mark, or has just deleted it. */
+    /**
+     * Writes the mark, except on nodes that have just forgotten or cleared it. Completes with whether a quorum has the
+     * mark, or has just deleted it.
+     */
     public CompletableFuture<Boolean> copy(Resource mark, long number) {
         return ask(command(MarkAction.COPY, mark, number), this::isDecided).thenApply(this::isDecided);
     }

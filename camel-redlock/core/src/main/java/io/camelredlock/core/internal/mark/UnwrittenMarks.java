@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The marks that this member is still trying to write. Its own reads find them, so that it does not repeat its work when it
- * gets the lease again before a node has the mark (S-W10). Thread-safe.
+ * The marks of finished work that this member is still trying to write. Its own reads find them, so that it does not
+ * repeat its work when it gets the lease again before a node has the mark (S-W10). Thread-safe.
  */
 public final class UnwrittenMarks {
 
