@@ -12,9 +12,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether a holder may still work although the nodes show none. A takeover wait after a loss of data says so, and
- * ends by itself. A wait that may never end says nothing, and some modes overlook a loss. Then only time helps: a holder that
- * cannot hear of the pause cannot extend its lease either. Thread-safe.
+ * Decides for the status of an operator's pause whether a holder may still work although the nodes show none.
+ * Thread-safe.
+ *
+ * <p>While a takeover wait after a loss of data runs, the answer is yes, and that wait ends by itself. But a wait that
+ * may never end tells nothing, and some modes overlook a loss. Then the answer is yes until the longest lease has
+ * passed since the order to pause, because a holder that cannot hear of the pause cannot extend its lease either.
  *
  * @param delay the engine's present takeover wait
  */
@@ -25,14 +28,14 @@ public record ForgottenHolders(NodeGroup nodes, Supplier<Optional<TakeoverDelay>
         Optional<TakeoverCause> cause = delay.get()
                 .filter(wait -> wait.everyLock() || (isLeadership && wait.cause() == TakeoverCause.UNCONFIRMED_MASTER))
                 .map(TakeoverDelay::cause);
-        if (cause.filter(ForgottenHolders::passes).isPresent() || (isLeadership && leadersWaitBeyondRollCall())) {
+        if (cause.filter(ForgottenHolders::endsByItself).isPresent() || (isLeadership && leadersWaitBeyondRollCall())) {
             return true;
         }
         return (cause.isPresent() || mayOverlookLoss())
                 && sinceOrder.compareTo(nodes.options().longestHold()) < 0;
     }
 
-    private static boolean passes(TakeoverCause cause) {
+    private static boolean endsByItself(TakeoverCause cause) {
         return switch (cause) {
             case NEW_SERVER, RESTART, FAILOVER, FLUSH, VANISHED_KEY, CLOCK_STEP, PAUSE, FORCED_RELEASE, ROLL_CALL ->
                 true;
@@ -46,7 +49,11 @@ public record ForgottenHolders(NodeGroup nodes, Supplier<Optional<TakeoverDelay>
                 && trust.histories().newDataLeftNanos(0, trust.passedTime().notAhead()) > 0;
     }
 
-    /** A node that lists its grants has no common wait after an eviction, which may still have taken a lease and the members. */
+    /**
+     * Whether Redis may have lost a lease without causing a takeover wait. That also applies to a node that has evicted
+     * keys. If it lists its grants, an eviction causes no wait for all locks, but may still have taken a lease and the
+     * list of members.
+     */
     private boolean mayOverlookLoss() {
         return switch (nodes.options().takeover()) {
             case CLASSIC, STRICT, MARKER -> true;

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The winning line of each name that a member has heard of, and the lines for its own orders. It does no I/O. Thread-safe. */
+/**
+ * A member's list of the operators' pauses. It keeps the winning {@link PauseLine} of each name that the member has
+ * heard of, and builds the lines for the member's own orders. It does no I/O. Thread-safe.
+ */
 public final class PauseList {
 
     private final Map<String, PauseLine> lines = new ConcurrentSkipListMap<>();
@@ -78,7 +81,10 @@ public final class PauseList {
         return Math.max(now.toEpochMilli(), last + 1);
     }
 
-    /** The resumption of a name that was never paused has no end. */
+    /**
+     * Returns the name's line if it describes a pause. The resumption of a name that was never paused does not, and has
+     * no end.
+     */
     private Optional<PauseLine> lineWithPause(String name) {
         return line(name)
                 .filter(line -> !line.isResumed() || line.pause().until().isPresent());

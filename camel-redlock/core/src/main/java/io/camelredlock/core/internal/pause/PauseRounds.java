@@ -34,14 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a member's list of pauses and those of the nodes in agreement. Thread-safe.
+ * Keeps a member's list of the operators' pauses and those of the nodes in agreement. Each list has one
+ * {@link PauseLine} for each name. Thread-safe.
  *
- * <p>Each round asks all nodes, and succeeds with a quorum. The member merges every answer into its list, and then sends
- * that node the lines that it lacks. So any member restores what a node forgets, and an order that has reached one node
- * spreads. A member learns even its own orders only from the answers.
+ * <p>Each round asks all nodes, and succeeds with a quorum. The member merges every answer into its list, and then
+ * sends that node the lines that it lacks. So any member restores what a node forgets, and an order that has reached
+ * one node spreads. A member learns even its own orders only from the answers.
  *
- * <p>A node names its list by a digest, and leaves the list out if the command has that digest. So the member keeps a copy
- * of each node's list. All steps run in one serial executor, on the threads of the nodes and the timer.
+ * <p>A node names its list by a digest, and leaves the list out if the command has that digest. So the member keeps a
+ * copy of each node's list. All steps run in one serial executor, on the threads of the nodes and the timer.
  */
 public final class PauseRounds {
 
@@ -163,7 +164,10 @@ public final class PauseRounds {
         }
     }
 
-    /** The first reads fail while the nodes connect, which is no news. */
+    /**
+     * Warns once that the member's list is out of date. It keeps quiet for the first ttl, because reads fail while the
+     * nodes connect.
+     */
     private void warnIfStale(Throwable failure) {
         if (!hasWarned && !closed && isStale() && ticker.nanos() - startNanos >= ttlNanos()) {
             hasWarned = true;
@@ -231,7 +235,7 @@ public final class PauseRounds {
         return line.isPresent() && list.merge(line.get(), Instant.ofEpochMilli(ticker.wallMillis()));
     }
 
-    /** The next read shows whether it has worked. */
+    /** Sends the node the lines that it lacks. The next read shows whether that has worked. */
     private void restore(int node) {
         List<PauseLine> missing = list.missingFrom(copies[node].lines());
         if (!missing.isEmpty()) {
