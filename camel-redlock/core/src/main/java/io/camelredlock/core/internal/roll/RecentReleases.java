@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The member's latest releases. A replica that is promoted while members still use the old master misses them, and a busy lock would
- * then stand still for a ttl. Tokens are unique, so repeating a release is harmless (S-P3). Thread-safe.
+ * Remembers the member's latest releases, so that it can repeat them on a new master. A replica that is promoted while
+ * members still use the old master misses them, and a busy lock would then stand still for a ttl. Tokens are unique, so
+ * repeating a release is harmless (S-P3). Thread-safe.
  */
 final class RecentReleases {
 

@@ -10,15 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The roll call as callers and operators see it. Immutable.
+ * The roll call as callers and operators see it: whether this member may take locks, and otherwise how long it waits
+ * for the others to report on the node's present data. Immutable.
  *
  * @param fallBack how long locks wait if the roll call does not end
  * @param missing the members that have not reported
- * @param obstacle why this member takes part in no roll call, or cannot rely on the roll; else empty
+ * @param obstacle why this member takes part in no roll call, or cannot rely on the list of members; else empty
  */
 public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missing, String obstacle) {
 
-    /** Nobody knows when a running roll call ends. The member has news of it within this time. */
+    /**
+     * The least wait to report. Nobody knows when a running roll call ends, but the member has news of it within this
+     * time.
+     */
     private static final Duration NEXT_NEWS = Duration.ofSeconds(1);
 
     private static final String USUAL =

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the end of each roll call, and once what delays it. Thread-safe. */
+/** Logs the end of each {@link RollCall}, and once what delays it. Thread-safe. */
 final class RollLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(RollLog.class);
