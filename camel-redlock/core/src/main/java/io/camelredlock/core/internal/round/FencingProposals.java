@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Proposes fencing tokens (S-F1). A proposal exceeds every token seen so far and follows the nodes' clocks, so that
- * nodes that lost their counters agree at once. A rejected proposal costs a round trip but never breaks the order.
- * Thread-safe.
+ * nodes that lost their counters agree at once. The nodes issue the tokens, so a proposal that they reject costs a
+ * round trip but never breaks the order. Thread-safe.
  */
 public final class FencingProposals {
 

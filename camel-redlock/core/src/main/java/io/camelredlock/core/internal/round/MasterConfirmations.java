@@ -18,14 +18,16 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that let a leader outlast a fail-over of its only node (S-Y). Thread-safe.
+ * Makes a new leader confirm that its server is still the master. That lets a leader outlast a fail-over of its only
+ * node (S-Y). Thread-safe.
  *
- * <p>The promoted replica has the leader's key, so the leader goes on extending it there. The old master may still be writable: the key
- * expires on it, and a member that has not noticed the fail-over can take it. That member follows a leader that did not release, so it
- * first checks that its server is still the master. The leader moves before its lease ends, and the check comes after that end. Either
- * the leader has not moved, or the check finds the fail-over.
+ * <p>The promoted replica has the leader's key, so the leader goes on extending it there. The old master may still be
+ * writable: the key expires on it, and a member that has not noticed the fail-over can take it. That member follows a
+ * leader that did not release, so it first checks that its server is still the master. The leader moves before its
+ * lease ends, and the check comes after that end. Either the leader has not moved, or the check finds the fail-over.
  *
- * <p>The node dates the checks, and reports them as a {@link Confirmation} with each reply. Without one, these rules change nothing.
+ * <p>The node dates the checks, and reports them as a {@link Confirmation} with each reply. Without one, these rules
+ * change nothing.
  */
 public final class MasterConfirmations {
 
@@ -74,33 +76,34 @@ public final class MasterConfirmations {
      * Lengthens the takeover wait of a new leader, or begins one, so that a check of the master after that wait finds
      * any earlier fail-over (S-Y1).
      */
-    public OptionalLong waitEnd(LeaseRequest request, Votes votes, OptionalLong guardedEnd) {
+    public OptionalLong waitEnd(LeaseRequest request, Votes votes, OptionalLong takeoverEnd) {
         Vote grant = votes.of(NODE);
         if (grant == null
                 || grant.kind() != Vote.Kind.GRANTED
                 || of(request, grant).isEmpty()) {
-            return guardedEnd;
+            return takeoverEnd;
         }
-        OptionalLong end = lengthen(guardedEnd, time.of(grant.answer().evidence()));
+        OptionalLong end = lengthen(takeoverEnd, time.of(grant.answer().evidence()));
         end.ifPresent(nanos -> unsettledUntil = OptionalLong.of(nanos + rule.waitNanos()));
         return end;
     }
 
-    private OptionalLong lengthen(OptionalLong guardedEnd, Evidence shown) {
-        if (guardedEnd.isEmpty() && isSettled(shown)) {
-            return guardedEnd;
+    private OptionalLong lengthen(OptionalLong takeoverEnd, Evidence shown) {
+        if (takeoverEnd.isEmpty() && isSettled(shown)) {
+            return takeoverEnd;
         }
-        return OptionalLong.of(guardedEnd.orElseGet(time::notBehind)
+        return OptionalLong.of(takeoverEnd.orElseGet(time::notBehind)
                 + of(shown).orElseThrow().lag().toNanos());
     }
 
+    /** Whether every earlier term had been released or had ended while the server was still known to be the master. */
     private boolean isSettled(Evidence shown) {
         return histories.isSettled(NODE, shown, masterNanos(of(shown).orElseThrow()));
     }
 
     /** The latest time at which the server is known to have been the master. */
     private long masterNanos(Confirmation check) {
-        return began(check) - check.lag().toNanos();
+        return checkBeganNanos(check) - check.lag().toNanos();
     }
 
     /**
@@ -109,7 +112,7 @@ public final class MasterConfirmations {
      */
     public boolean isCheckedSince(long waitEndNanos, LeaseRequest request, Votes minted) {
         return of(request, minted.of(NODE))
-                .map(check -> began(check) - waitEndNanos >= 0)
+                .map(check -> checkBeganNanos(check) - waitEndNanos >= 0)
                 .orElse(true);
     }
 
@@ -122,7 +125,7 @@ public final class MasterConfirmations {
     }
 
     /** Returns when the check of the master began, or a little earlier, on the clock that measures takeover waits. */
-    private long began(Confirmation check) {
+    private long checkBeganNanos(Confirmation check) {
         return check.checkedNanos() - time.ticker().doubtfulNanos();
     }
 
@@ -153,7 +156,7 @@ public final class MasterConfirmations {
                         != held.answer().evidence().unreleasedEndMillis();
     }
 
-    /** The wait of a leader that follows an orderly stop now, beyond the wait of every lock. */
+    /** Returns the wait that a new leader would have now even after an orderly stop, beyond the wait of every lock. */
     public Optional<TakeoverDelay> delay() {
         Evidence last = histories.last(NODE);
         long newDataNanos = rule.hasRollCall() ? histories.newDataLeftNanos(NODE, time.notAhead()) : 0;
@@ -163,7 +166,7 @@ public final class MasterConfirmations {
         OptionalLong until = unsettledUntil;
         return of(last).filter(
                         check -> !check.lag().isZero() && histories.voting().get(NODE))
-                .filter(check -> (until.isPresent() && began(check) - until.getAsLong() < 0)
+                .filter(check -> (until.isPresent() && checkBeganNanos(check) - until.getAsLong() < 0)
                         || !isSettled(last.withUnreleasedEnd(0)))
                 .map(check -> describe(check.lag()));
     }

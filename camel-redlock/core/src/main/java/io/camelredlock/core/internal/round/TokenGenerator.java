@@ -5,7 +5,7 @@ import io.camelredlock.core.Token;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
-/** Makes tokens (S-A1). Stateless. */
+/** Makes the random tokens that a lock's keys hold, and by which the nodes recognize the owner (S-A1). Stateless. */
 public final class TokenGenerator {
 
     private static final HexFormat HEX = HexFormat.of();
