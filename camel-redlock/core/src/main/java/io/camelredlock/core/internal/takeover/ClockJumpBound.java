@@ -6,9 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bounds how far a node's clock can have moved forward against ours within the longest hold (S-T4). The bound is the largest rise from
- * one sample to a later one, so a step still counts after it was undone. It includes the time that the replies took. Samples are merged
- * into slices of time to keep the cost constant. Not thread-safe.
+ * Bounds how far a node's clock can have moved forward against ours within the time that the longest lease lasts
+ * (S-T4). The bound is the largest rise from one sample to a later one, so a step still counts after it was undone. It
+ * includes the time that the replies took. Samples are merged into slices of time to keep the cost constant. Not
+ * thread-safe.
  */
 final class ClockJumpBound {
 
@@ -86,8 +87,8 @@ final class ClockJumpBound {
     }
 
     /**
-     * Slow samples between two fast ones add only uncertainty, unless they show another offset. If they stayed, one slow reply would
-     * lengthen waits for the whole window.
+     * Drops the slow samples that precede this fast one. Between two fast ones they add only uncertainty, unless they
+     * show another offset. If they stayed, one slow reply would lengthen waits for the whole window.
      */
     private void dropSlowSamples(long low, long high) {
         while (!slices.isEmpty() && last().isSlow && last().fits(low, high)) {
@@ -99,6 +100,7 @@ final class ClockJumpBound {
         return slices.get(slices.size() - 1);
     }
 
+    /** Returns the bound. */
     long nanos() {
         long rise = 0;
         long lowest = Long.MAX_VALUE;

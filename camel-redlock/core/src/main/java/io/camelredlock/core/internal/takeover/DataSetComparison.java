@@ -3,7 +3,10 @@ package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.Incarnation;
 
-/** Compares the identities that a node reports for its data (S-T2). Stateless. */
+/**
+ * Compares the identities that a node reports for its data, to tell whether it may have lost keys in between (S-T2). An
+ * identity consists of the server's run id, its replication id, and a random key, the <i>marker</i>. Stateless.
+ */
 public final class DataSetComparison {
 
     private DataSetComparison() {}

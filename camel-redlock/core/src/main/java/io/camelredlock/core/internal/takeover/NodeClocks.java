@@ -8,15 +8,16 @@ import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Estimates the nodes' time and finds the nodes whose clocks are too wrong to mint fencing tokens (S-F1). Thread-safe.
+ * Estimates the nodes' time and finds the nodes whose clocks are too wrong to issue, or <i>mint</i>, fencing tokens
+ * (S-F1). Thread-safe.
  *
- * <p>The cluster's time is the earliest time that a quorum of clocks has not passed. A node that is further ahead would mint
- * tokens that the others reach only later. The remaining nodes always form a quorum, and every quorum contains a node that
- * is not behind, so tokens grow even if all counters are lost. A node that is behind is harmless until it refuses the
- * others' tokens.
+ * <p>The cluster's time is the earliest time that a quorum of clocks has not passed. A node that is further ahead would
+ * mint tokens that the others reach only later. The remaining nodes always form a quorum, and every quorum contains a
+ * node that is not behind, so tokens grow even if all counters are lost. A node that is behind is harmless until it
+ * refuses the others' tokens.
  *
- * <p>Our wall clock may be wrong too, so it serves only until a quorum has answered. After that an unknown clock counts as
- * the earliest: a right clock may briefly seem ahead, but a clock that is ahead never seems right.
+ * <p>Our wall clock may be wrong too, so it serves only until a quorum has answered. After that an unknown clock counts
+ * as the earliest: a right clock may briefly seem ahead, but a clock that is ahead never seems right.
  */
 public final class NodeClocks {
 
@@ -67,7 +68,10 @@ public final class NodeClocks {
         return true;
     }
 
-    /** A sample from before a suspension of this machine would give a wrong offset. */
+    /**
+     * Whether the sample has arrived too long ago. One from before a suspension of this machine would give a wrong
+     * offset.
+     */
     private boolean isOutdated(ClockSample sample) {
         return time.notBehind() - sample.receivedNanos() > slackMillis * MILLI / 2;
     }
@@ -91,7 +95,9 @@ public final class NodeClocks {
         view = new View(earliest, isSure, wrong);
     }
 
-    /** The hysteresis keeps a clock near the limit from flapping. */
+    /**
+     * Whether a clock is too far off. A wrong one must come back further, so that a clock near the limit does not flap.
+     */
     private boolean isWrong(long offMillis, boolean wasWrong) {
         long slack = wasWrong ? slackMillis / 2 : slackMillis;
         return offMillis > slack || offMillis < slack - LONGEST_LEAD_MILLIS;
