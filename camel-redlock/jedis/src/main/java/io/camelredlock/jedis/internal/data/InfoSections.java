@@ -42,7 +42,7 @@ final class InfoSections {
         connection.flush();
     }
 
-    /** No other reply may be outstanding. */
+    /** Reads the replies to {@link #ask}, and asks again if a section is missing. No other reply may be outstanding. */
     Replies read(NodeConnection connection) {
         if (!asksForEach) {
             Object all = connection.read();

@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Collects what {@link AddressHistory} needs to judge the master that one connection has reached by a plain address (S-D4, S-T7).
- * Used by one thread at a time.
+ * Collects what {@link AddressHistory} needs to judge the master that one connection has reached by a plain address
+ * (S-D4, S-T7). The result says whether the server's <i>marker</i>, the key that identifies its data, may count as
+ * proof of the age of that data. Used by one thread at a time.
  */
 final class NewMasterCheck {
 
