@@ -18,7 +18,10 @@ final class BatchSize {
      */
     private static final long COMMAND_NANOS = 50_000;
 
-    /** One write per this much of the round trip keeps a slow link busy, and still lets the commands of a busy node share calls. */
+    /**
+     * The part of the round trip for which one more write may be in flight. That keeps a slow link busy, and still lets
+     * the commands of a busy node share calls.
+     */
     private static final long WRITE_NANOS = 250_000;
 
     private static final int MOST_IN_FLIGHT = 64;
@@ -38,7 +41,10 @@ final class BatchSize {
         return size;
     }
 
-    /** The limit for a batch of nothing but renewals. They are cheap, and no takeover depends on their clock samples. */
+    /**
+     * The limit for a batch of nothing but renewals, the extensions that need not raise a fencing counter. They are
+     * cheap, and no takeover depends on their clock samples.
+     */
     int forRenewals() {
         return Math.min(LARGEST, 8 * size);
     }

@@ -18,7 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The thread of one node. It runs one session after another, and answers the calls that no session could deliver. */
+/**
+ * The thread of one node. It connects again and again, runs a {@link NodeSession} for each connection, and answers the
+ * calls that no session could deliver.
+ */
 final class NodeLoop implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);

@@ -57,7 +57,10 @@ public final class SharedServer {
         return new Command(Verb.ADOPT, adopt.resources(), tokens, adopt.ttlMillis(), adopt.fences(), adopt.member());
     }
 
-    /** A node that finds the key gone passes on the answer of the other node, which may have removed it. */
+    /**
+     * Sends a release. If this node finds the key gone, it passes on the answer of the other node, which may have
+     * removed the key.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // These futures never fail.
     private Optional<Answer> release(Call call, CallQueue node) {
         CompletableFuture<Answer> own = new CompletableFuture<>();

@@ -187,7 +187,10 @@ final class Subscriptions implements Runnable {
         writable = fresh;
     }
 
-    /** Sends a repeated subscription again, because the caller waits for its confirmation. */
+    /**
+     * Writes the changes of the subscriptions, and a ping if one is due. It sends a repeated subscription again,
+     * because the caller waits for its confirmation.
+     */
     private void write(NodeConnection to, boolean isPingDue) {
         List<String> subscribe = new ArrayList<>();
         List<String> unsubscribe = new ArrayList<>();
@@ -243,14 +246,17 @@ final class Subscriptions implements Runnable {
         String cause = ConnectionFailureText.of(failure);
         LOG.debug("{} sends no release notifications for now: {}", name, cause);
         boolean isRefused = failure instanceof JedisDataException;
-        if ((isRefused && isOursAlone()) || !(failure instanceof JedisException)) {
+        if ((isRefused && countRefusal()) || !(failure instanceof JedisException)) {
             problems.failing(cause, ticker.nanosNotAhead());
         }
         pause(isRefused ? PAUSE_AFTER_REFUSAL_NANOS : backoff.takePauseNanos());
     }
 
-    /** Whether the command connection works. If not, that connection logs the cause. */
-    private boolean isOursAlone() {
+    /**
+     * Counts a refusal, and returns whether to log it: it has recurred while the command connection works. If that
+     * fails too, it logs the cause itself.
+     */
+    private boolean countRefusal() {
         return ++refusals > 1 && queue.state().isVoting();
     }
 
