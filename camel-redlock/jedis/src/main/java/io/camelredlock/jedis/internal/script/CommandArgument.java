@@ -23,7 +23,10 @@ final class CommandArgument implements Rawable {
         return new CommandArgument(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** For a text or number that most calls repeat, such as a count or the ttl. Half of a single command's words are such. */
+    /**
+     * Returns a cached argument for a text or number that most calls repeat, such as a count or the ttl. Half of a
+     * single command's words are such.
+     */
     static Rawable recurring(Object word) {
         Rawable known = REMEMBERED.get(word);
         if (known != null) {

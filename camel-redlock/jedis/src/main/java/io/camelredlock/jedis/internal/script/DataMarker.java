@@ -10,7 +10,10 @@ import java.util.Objects;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
-/** Creates and interprets the markers that identify a node's data (S-T2): {@code random:runId:replicationId:nodeTimeMs}. Stateless. */
+/**
+ * Creates and interprets a node's <i>marker</i>, a key with the value {@code random:runId:replicationId:nodeTimeMs}. It
+ * identifies the node's data, so a missing or foreign marker shows that the node may have lost keys (S-T2). Stateless.
+ */
 public final class DataMarker {
 
     private static final int RANDOM_DIGITS = 16;

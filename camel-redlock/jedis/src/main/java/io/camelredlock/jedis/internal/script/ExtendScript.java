@@ -6,7 +6,10 @@ import io.camelredlock.core.Call;
 import io.camelredlock.core.RedlockOptions;
 import java.util.List;
 
-/** Extends or renews a lease. */
+/**
+ * Extends a lease. A <i>renewal</i> is an extension that need not raise the fencing counters (S-F5). It rarely needs
+ * its fencing tokens, so those of all renewals in a call share one argument.
+ */
 final class ExtendScript extends GrantingScript {
 
     ExtendScript() {
@@ -15,16 +18,16 @@ final class ExtendScript extends GrantingScript {
 
     @Override
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
-        StringBuilder floorsOfRenewals = new StringBuilder();
+        StringBuilder fencesOfRenewals = new StringBuilder();
         for (Call call : calls) {
             if (sharesNumbers(call)) {
                 numbers(call.command())
-                        .forEach(floor ->
-                                floorsOfRenewals.append(floor.longValue()).append(' '));
+                        .forEach(fence ->
+                                fencesOfRenewals.append(fence.longValue()).append(' '));
             }
         }
         List<Object> arguments = super.shared(calls, engine);
-        arguments.add(floorsOfRenewals);
+        arguments.add(fencesOfRenewals);
         return arguments;
     }
 

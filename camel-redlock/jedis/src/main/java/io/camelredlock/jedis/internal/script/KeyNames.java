@@ -5,7 +5,10 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
 import io.camelredlock.jedis.internal.connection.NodeSettings;
 
-/** Names all keys (S-N1). A lock and its meta hash share a hash slot, and no two resources share a key. Immutable. */
+/**
+ * Names all keys (S-N1). A lock has a key for its token, and a <i>meta hash</i> for its fencing counter and holder. The
+ * two share a hash slot, and no two resources share a key. Immutable.
+ */
 public final class KeyNames {
 
     private static final String META = ":meta";
@@ -58,7 +61,7 @@ public final class KeyNames {
 
     /**
      * The key that a script needs besides the resource's own: the hash with a lock's fencing counter, or the counter by
-     * which a name's marks are cleared (S-W5).
+     * which a name's marks of finished work are cleared (S-W5).
      */
     String companion(Resource resource, String own) {
         if (resource.space() != Space.MARK) {

@@ -17,7 +17,10 @@ final class LedgerPages {
 
     private LedgerPages() {}
 
-    /** Three hexadecimal digits for the page, and 13 that stand for the key there. Keys with equal digits may wait for each other. */
+    /**
+     * Returns the key's place as hexadecimal digits: three for its <i>page</i>, which is a field of the ledger, and 13
+     * that stand for the key there. Keys with equal digits may wait for each other.
+     */
     static String digits(String key) {
         long hash = FNV_OFFSET;
         for (byte next : key.getBytes(StandardCharsets.UTF_8)) {

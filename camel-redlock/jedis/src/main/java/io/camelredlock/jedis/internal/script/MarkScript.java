@@ -10,7 +10,10 @@ import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import java.util.List;
 
-/** Reads, writes, copies, forgets and clears marks. */
+/**
+ * Reads, writes, copies, forgets and clears marks, the records of finished work. {@link MarkAction} describes each
+ * action.
+ */
 final class MarkScript extends VerbScript {
 
     private static final long NEVER_CLEARED = -1;

@@ -4,7 +4,7 @@ package io.camelredlock.jedis.internal.script;
 import io.camelredlock.core.Answer;
 import java.util.List;
 
-/** Gives a lease new fencing tokens. */
+/** Gives a lease new fencing tokens after a takeover wait (S-F6). */
 final class MintScript extends GrantingScript {
 
     MintScript() {

@@ -14,7 +14,10 @@ import java.util.List;
 /** How one verb runs on Redis: its Lua, its arguments and its reply. {@code batch.lua} describes what all have in common. Immutable. */
 abstract class VerbScript {
 
-    /** The keys that a script reads besides those of its resources. Each includes the ones before it. */
+    /**
+     * The keys of the node that a script reads besides those of its resources: the ledger of fencing counters, the
+     * members' shared settings, and the marker of the node's data. Each constant includes the ones before it.
+     */
     enum Reads {
         LEDGER,
         CONFIG,
@@ -27,7 +30,10 @@ abstract class VerbScript {
      */
     private static final long KEEP_MILLIS = Duration.ofDays(8).toMillis();
 
-    /** Most keys of work are used once, so their hashes outlive a grant by only one hour (S-W6). Extensions renew them hourly. */
+    /**
+     * How long that hash is kept for a key of work that runs once. Most such keys are used once, so their hashes
+     * outlive a grant by only one hour (S-W6). Extensions renew them hourly.
+     */
     private static final long ONCE_KEEP_MILLIS = Duration.ofHours(2).toMillis();
 
     private final Reads reads;
