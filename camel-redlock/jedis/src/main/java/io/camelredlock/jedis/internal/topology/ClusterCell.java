@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-/** The three hash slots of a Redis Cluster that act as nodes. Any even layout of three or more shards separates them (S-K1). */
+/**
+ * The three hash slots of a Redis Cluster that act as nodes, called <i>cells</i>. Any even layout of three or more
+ * shards puts them on different masters (S-K1).
+ */
 public enum ClusterCell {
     FIRST("{um}", 2727),
     SECOND("{sm}", 8193),

@@ -14,8 +14,9 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * What one node says in its reply to {@code CLUSTER NODES} (S-K2). Immutable.
  *
  * @param selfId the id of the answering node
- * @param nodes the addresses of each node that it knows, itself included, by id. An announced host name comes before the IP address
- * @param owners the owner of each cell that has one
+ * @param nodes the addresses of each node that it knows, itself included, by id. An announced host name comes before
+ *     the IP address
+ * @param owners the master that owns each of our three hash slots, if it has one
  */
 record ClusterView(String selfId, Map<String, List<NodeAddress>> nodes, Map<ClusterCell, Owner> owners) {
 
@@ -54,7 +55,10 @@ record ClusterView(String selfId, Map<String, List<NodeAddress>> nodes, Map<Clus
         return new ClusterView(selfId, nodes, owners);
     }
 
-    /** A node that has met no other does not know its own IP address. */
+    /**
+     * Parses a node's host name and IP address. Either may be missing: a node that has met no other does not know its
+     * own IP address.
+     */
     private static List<NodeAddress> addresses(String field, boolean tls) {
         String[] names = field.toLowerCase(Locale.ROOT).split(",", -1);
         String endpoint = names[0].split("@", -1)[0];
@@ -70,7 +74,10 @@ record ClusterView(String selfId, Map<String, List<NodeAddress>> nodes, Map<Clus
         return addresses;
     }
 
-    /** Entries in brackets describe a migration, which does not change the owner until it ends. */
+    /**
+     * Whether the node of this line owns the slot. Entries in brackets describe a migration, which does not change the
+     * owner until it ends.
+     */
     private static boolean owns(String[] fields, int slot) {
         for (int i = FIRST_SLOTS; i < fields.length && !fields[i].startsWith("["); i++) {
             String[] ends = fields[i].split("-", -1);

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which answers belong to the member's Redis Cluster, whom to ask, and at which address a master is reached (S-K2). Not thread-safe. */
+/**
+ * Collects what the nodes of a Redis Cluster say about its masters. It decides which answers belong to the member's
+ * cluster, whom to ask, and at which address a master is reached (S-K2). Not thread-safe.
+ */
 final class ClusterVotes {
 
     /**
@@ -35,7 +38,7 @@ final class ClusterVotes {
     private final Map<String, NodeAddress> reachedAt = new HashMap<>();
     private Map<String, Set<NodeAddress>> nodes = Map.of();
     private Set<NodeAddress> fresh = Set.of();
-    private List<NodeAddress> own = List.of();
+    private List<NodeAddress> ownCluster = List.of();
     private Set<NodeAddress> toAsk = Set.of();
     private boolean isAmbiguous;
     private boolean hasChanged;
@@ -94,7 +97,7 @@ final class ClusterVotes {
     /** Returns which master each node of the member's cluster names for this hash slot. */
     List<WitnessReport> reports(ClusterCell cell) {
         List<WitnessReport> reports = new ArrayList<>();
-        for (Answer answer : answersAt(isAmbiguous ? List.of() : own)) {
+        for (Answer answer : answersAt(isAmbiguous ? List.of() : ownCluster)) {
             ClusterView view = answer.view();
             ClusterView.Owner owner = view.owners().get(cell);
             NodeAddress address = owner == null ? null : reachedAt.get(owner.id());
@@ -130,7 +133,7 @@ final class ClusterVotes {
     /** The ids of the listed nodes that have given no usable answer lately. */
     List<String> silentIds() {
         Set<String> silent = new HashSet<>(nodes.keySet());
-        answersAt(own).forEach(answer -> silent.remove(answer.view().selfId()));
+        answersAt(ownCluster).forEach(answer -> silent.remove(answer.view().selfId()));
         return silent.stream().sorted().toList();
     }
 
@@ -163,7 +166,7 @@ final class ClusterVotes {
             ids = configured.get(0).view().nodes().keySet();
         }
         List<Answer> ownAnswers = answersKnowing(ids);
-        own = ownAnswers.stream().map(Answer::address).toList();
+        ownCluster = ownAnswers.stream().map(Answer::address).toList();
         isAmbiguous = !ownAnswers.containsAll(configured);
         if (!ownAnswers.isEmpty()) {
             nodes = announced(ownAnswers);

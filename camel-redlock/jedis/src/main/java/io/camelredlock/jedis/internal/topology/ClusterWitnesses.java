@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Discovers and asks all nodes of one Redis Cluster, once for all three hash slots that act as our nodes (S-K2). Safe
- * for use by several threads.
+ * Discovers all nodes of one Redis Cluster, and asks them as <i>witnesses</i> which master owns each <i>cell</i>. The
+ * cells are the three hash slots that act as our nodes, and one question serves all three (S-K2). Safe for use by
+ * several threads.
  */
 public final class ClusterWitnesses {
 
@@ -188,7 +189,10 @@ public final class ClusterWitnesses {
                 + (shortage.isEmpty() || locator.hasReachedMaster() ? "" : portAdvice());
     }
 
-    /** A service may announce nodes on a port that its user has never heard of, as ElastiCache Serverless does with 6380. */
+    /**
+     * Advises to open the announced ports that fail and are not configured. A service may announce nodes on a port that
+     * its user has never heard of, as ElastiCache Serverless does with 6380.
+     */
     private String portAdvice() {
         Set<Integer> configured =
                 uri.addresses().stream().map(NodeAddress::port).collect(Collectors.toSet());

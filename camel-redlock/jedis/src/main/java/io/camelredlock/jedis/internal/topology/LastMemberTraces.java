@@ -2,9 +2,12 @@
 package io.camelredlock.jedis.internal.topology;
 
 /**
- * The traces that the last member left on a server, as {@code idle.lua} reports them (S-D4). Immutable.
+ * The traces that the last member left on a server, as {@code idle.lua} reports them (S-D4). They tell for how long the
+ * server has been idle. The <i>fingerprint</i> is the key with the settings that all members share, and expires unless
+ * they use it. Immutable.
  *
- * @param noteAgeMillis how long ago a member recorded its settings; very long if none did, and negative if this member may not read them
+ * @param noteAgeMillis how long ago a member recorded its settings; very long if none did, and negative if this member
+ *     may not read them
  * @param maxTtlMillis the {@code maxTtl} in the fingerprint
  * @param fingerprintLeftMillis the time until the fingerprint expires; negative without one
  */

@@ -81,7 +81,10 @@ public final class NodesOptionParser {
             return scheme.startsWith("rediss");
         }
 
-        /** Users may repeat the scheme before each address of a group. */
+        /**
+         * Whether this address belongs to the group that {@code first} begins. Users may repeat the scheme before each
+         * address of a group.
+         */
         boolean continues(Part first) {
             return scheme.equals(first.scheme) || (scheme.isEmpty() && !text.contains("://"));
         }
@@ -191,7 +194,10 @@ public final class NodesOptionParser {
         return text.matches("(?is).*(@|password=).*");
     }
 
-    /** Properties files and files of variables keep the quotes that a shell would remove. */
+    /**
+     * Splits at commas, and strips blanks and quotes. Properties files and files of variables keep the quotes that a
+     * shell would remove.
+     */
     private static List<String> split(String addresses) {
         return Stream.of(addresses.split(",", -1))
                 .map(address -> address.replaceAll("^[\\s\\h\"']+|[\\s\\h\"']+$", ""))
@@ -280,7 +286,10 @@ public final class NodesOptionParser {
         return !parts.isEmpty() && parts.element().continues(first);
     }
 
-    /** A template may put the scheme before a variable that has it too. */
+    /**
+     * Takes the next address of a group, without a repeated scheme. A template may put the scheme before a variable
+     * that has it too.
+     */
     private String next(Part first) {
         return parts.remove().text().replace(first.scheme(), "");
     }

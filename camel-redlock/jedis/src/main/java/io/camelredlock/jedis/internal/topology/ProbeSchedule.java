@@ -9,12 +9,16 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to probe the address of one connection, and whether that connection may still vote (S-D2). Does no I/O. Safe for use
- * by several threads.
+ * Decides when to probe the address of one connection, and whether that connection may still vote (S-D2). A
+ * <i>probe</i> is a short second connection, which shows whether the address still leads to the same server. Does no
+ * I/O. Safe for use by several threads.
  */
 public final class ProbeSchedule {
 
-    /** With a small ttl the probes would flood the server with connections, and a busy client would miss them. */
+    /**
+     * The least time for which a probe counts. Without it, a small ttl would make the probes flood the server with
+     * connections, and a busy client would miss them.
+     */
     private static final Duration SHORTEST_VALIDITY = Duration.ofSeconds(4);
 
     private static final int ATTEMPTS_PER_VALIDITY = 8;

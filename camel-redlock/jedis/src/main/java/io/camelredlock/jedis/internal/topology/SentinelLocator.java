@@ -71,7 +71,10 @@ public final class SentinelLocator extends WitnessedLocator {
         count(votes.reports(), asked.size() == sentinels.size());
     }
 
-    /** Sentinels may name a service or a host name, which can pass to another server within one epoch (S-D2). */
+    /**
+     * A binding that also probes the master's address. Sentinels may name a service or a host name, which can pass to
+     * another server within one epoch (S-D2).
+     */
     private final class ProbedBinding implements Binding {
 
         private final Binding named;

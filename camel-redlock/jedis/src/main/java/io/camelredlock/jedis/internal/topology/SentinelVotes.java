@@ -40,7 +40,8 @@ final class SentinelVotes {
         } else {
             known.answered(view);
         }
-        // The refusal lasts, because SENTINEL RESET hides the peers again.
+        // A list of one address is refused once its Sentinel shows a peer. The refusal lasts, because SENTINEL RESET
+        // hides the peers again.
         isOneOfSeveral |= listed.size() == 1 && !view.peers().isEmpty();
         for (SentinelHistory sentinel : sentinels) {
             if (!sentinel.isConfirmed() && sentinel.isSettled() && isUpToDate(sentinel)) {
@@ -55,7 +56,8 @@ final class SentinelVotes {
         for (SentinelHistory sentinel : sentinels) {
             if (sentinel.isConfirmed() && !isOneOfSeveral) {
                 WitnessReport report = sentinel.view().report();
-                reports.add(new WitnessReport(sentinel.id(), spelling(sentinel), listed.size(), report.askedNanos()));
+                reports.add(
+                        new WitnessReport(sentinel.id(), commonAddress(sentinel), listed.size(), report.askedNanos()));
             }
         }
         return reports;
@@ -103,8 +105,9 @@ final class SentinelVotes {
     }
 
     /**
-     * A restarted Sentinel may have forgotten a fail-over that it reported. It is up to date once there is news from a member of
-     * every possible majority, and none knows a later master.
+     * Whether the Sentinel is known to have missed no fail-over. A restarted one may have forgotten a fail-over that it
+     * reported. It is up to date once there is news from a member of every possible majority, and none knows a later
+     * master.
      */
     private boolean isUpToDate(SentinelHistory sentinel) {
         if (listed.size() == 1) {
@@ -141,9 +144,10 @@ final class SentinelVotes {
     }
 
     /**
-     * The member cannot recognize a listed Sentinel that it has never reached and that announces another address. An unrecognized
-     * peer stands in for it if that peer is down as well, or if every unrecognized peer was heard. Only hellos after the latest
-     * restart count, which rules out the entries that restarted Sentinels have left behind.
+     * Whether there is news of a listed Sentinel that the member has never reached. The member cannot recognize such a
+     * Sentinel if it announces another address. An unrecognized peer stands in for it if that peer is down as well, or
+     * if every unrecognized peer was heard. Only hellos after the latest restart count, which rules out the entries
+     * that restarted Sentinels have left behind.
      */
     private boolean hasHeardUnreached(SentinelHistory sentinel) {
         List<SentinelHistory> agreeing = agreeing(sentinel);
@@ -192,7 +196,7 @@ final class SentinelVotes {
      * Chooses one address for a server that the Sentinels name differently: the most common one, and then one that is
      * not local to a Sentinel.
      */
-    private MasterAddress spelling(SentinelHistory sentinel) {
+    private MasterAddress commonAddress(SentinelHistory sentinel) {
         MasterAddress own = sentinel.view().report().master();
         if (2 * naming(own) > listed.size()) {
             return own;

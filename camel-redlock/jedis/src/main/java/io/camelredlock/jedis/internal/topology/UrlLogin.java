@@ -51,7 +51,7 @@ record UrlLogin(String option, String userInfo, List<Integer> databases) {
         return database;
     }
 
-    /** A text that is no valid percent-encoding was pasted as it is. */
+    /** Decodes percent-escapes. A text that is no valid percent-encoding was pasted as it is, and stays so. */
     private static String decoded(String text) {
         if (!text.matches("(?s)(?:[^%]++|%\\p{XDigit}{2})*+")) {
             return text;
