@@ -47,7 +47,10 @@ final class JobPause {
         this.canFire = canFire;
     }
 
-    /** No mark records a skipped tick, so {@code runAgain} finds it only through the schedule. */
+    /**
+     * Logs a tick that the pause has skipped, and whether {@code runAgain} can repeat it. The nodes keep no record of a
+     * skipped tick, so {@code runAgain} finds it only through the schedule.
+     */
     void logSkipped(String tick, boolean isScheduled) {
         latest().ifPresent(pause -> log.skipped(tick, pause, isScheduled && canFire && !schedule.isUnknown()));
     }

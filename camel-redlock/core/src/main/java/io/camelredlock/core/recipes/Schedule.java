@@ -167,7 +167,10 @@ public final class Schedule {
         return found;
     }
 
-    /** Where the clocks go back by half an hour, Spring names the same time again, so this asks for a later one. */
+    /**
+     * Returns the first fire time after the given time, or {@link #NEVER}. Where the clocks go back by half an hour,
+     * Spring names the same time again, so this asks for a later one.
+     */
     long next(long after) {
         for (long skip = 0; skip < Duration.ofHours(3).toMillis(); skip = 2 * skip + 1_000) {
             Instant next = firings.apply(Instant.ofEpochMilli(after + skip));

@@ -11,10 +11,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Records since when a job has had its schedule, so that nobody looks for the ticks of a new schedule in the past.
  *
- * <p>The mark holds a time, and a hash of the next few firings after that time. That covers whatever moves a firing: the
- * expression, the zone, the slots or a calendar. Each run moves the time to its tick. A member whose schedule gives
- * another hash moves the time to the present. So while members with two schedules overlap, both keep starting afresh,
- * and the schedule that remains is on record one ttl later.
+ * <p>The record is a {@linkplain Marks mark}, a number on the nodes that only rises. It holds a time, and a hash of the
+ * next few firings after that time. That covers whatever moves a firing: the expression, the zone, the slots or a
+ * calendar. Each run moves the time to its tick. A member whose schedule gives another hash moves the time to the
+ * present. So while members with two schedules overlap, both keep starting afresh, and the schedule that remains is on
+ * record one ttl later.
  */
 record ScheduleMark(JobMarks marks) {
 
