@@ -23,8 +23,8 @@ enum Mutant {
     LATE_SUCCESS_REVIVES("ExtensionRound", "!lease.isValid()", "lease.hasEnded()", "CLASSIC"),
     RELEASE_STOPS_AT_A_QUORUM(
             "Releaser",
-            "if (!copies.wasIssued(node)) {",
-            "if (!copies.wasIssued(node) || node >= nodes.size() / 2 + 1) {",
+            "if (!keysOnNodes.wasIssued(node)) {",
+            "if (!keysOnNodes.wasIssued(node) || node >= nodes.size() / 2 + 1) {",
             "QuorumTest#nodesThatFellSilentAreReleasedToo"),
     NO_WAIT("TakeoverRule", "if (quorum.isReachedBy(clean(grants)) ||", "if (waitNanos > 0 ||", "GUARDED"),
     WAIT_ENDED_EARLY(
@@ -54,7 +54,7 @@ enum Mutant {
             "new ModelStore.Meta(meta.counter(), \"\", 0, meta.vanishedMillis())",
             "new ModelStore.Meta(meta.counter(), \"\", 0, 0)",
             "GUARDED"),
-    NEW_DATA_TAKEN_FOR_OLD("NodeHistory", "afterNewData = youthNanos < 0", "afterNewData = true", "GUARDED"),
+    NEW_DATA_TAKEN_FOR_OLD("NodeHistory", "afterNewData = newDataWaitNanos < 0", "afterNewData = true", "GUARDED"),
     REWOUND_GRANTS_COUNT(
             "LeaseKeysOnNodes",
             "if (!DataSetComparison.isContinuedBy(incarnations[node], incarnation)) {",
@@ -77,8 +77,8 @@ enum Mutant {
             "CLASSIC"),
     ADOPTED_FROM_OTHER_DATA(
             "AdoptRound",
-            "return Votes.ifKept(vote, share(node)",
-            "return Votes.ifKept(vote, nodes.size() > 0 || share(node)",
+            "return Votes.ifKept(vote, giversPartOn(node)",
+            "return Votes.ifKept(vote, nodes.size() > 0 || giversPartOn(node)",
             "AdoptRoundTest#aKeyFromAnOldSnapshotDoesNotCount"),
     LOWEST_COUNTER_IS_THE_TOKEN(
             "FencingAgreement",
@@ -112,7 +112,7 @@ enum Mutant {
             "!state.hasEnded()",
             "InterleavingTest#aGiverDoesNotReleaseAHandedOverLease"),
     NODES_THAT_DID_NOT_COUNT_FOR_THE_GIVER_COUNT(
-            "AdoptRound", "        granted.and(full);\n", "", "AdoptRoundTest#aProvisionalNodeDoesNotCount"),
+            "AdoptRound", "        granted.and(countedForGiver);\n", "", "AdoptRoundTest#aProvisionalNodeDoesNotCount"),
     OUTDATED_HEAL_COUNTS(
             "LeaseKeysOnNodes",
             " && current(node).contains(under)",

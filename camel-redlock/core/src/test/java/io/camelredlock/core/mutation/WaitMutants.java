@@ -107,8 +107,8 @@ final class WaitMutants {
             new Mutation(
                     "S-T9 a new marker under the same ids is the same data",
                     "NodeHistory",
-                    "afterNewData = youthNanos < 0",
-                    "afterNewData = youthNanos < 0 || origin == TakeoverCause.FLUSH",
+                    "afterNewData = newDataWaitNanos < 0",
+                    "afterNewData = newDataWaitNanos < 0 || origin == TakeoverCause.FLUSH",
                     "MARKER"),
             new Mutation(
                     "S-R6 a forced release delays no name",
