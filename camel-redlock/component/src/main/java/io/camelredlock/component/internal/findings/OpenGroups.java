@@ -23,7 +23,6 @@ final class OpenGroups {
 
     private static final String DROPS = "has an aggregator in memory that completes no group at a stop. ";
     private static final String STILL_LOST = ". A crash or a lost lease still loses the open groups";
-    private static final StepSearch AGGREGATORS = StepSearch.beforeDeadLetters(step -> step.is("aggregate"));
 
     private OpenGroups() {}
 
@@ -47,7 +46,7 @@ final class OpenGroups {
                 DROPS + "Its clustered caller '" + caller.getRouteId()
                         + "' counts the items as done, so a stop loses them",
                 "Move the aggregator into that caller, and set forceCompletionOnStop" + STILL_LOST);
-        return outline.root().reach(AGGREGATORS::findsFrom).stream()
+        return outline.root().reach(StepSearch.AGGREGATORS::findsFrom).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
                 .filter(called -> !RouteNamespaces.stopsWithLeadership(called))
                 .filter(called -> outlines.find(called)
@@ -80,9 +79,14 @@ final class OpenGroups {
     /** We cannot read a rule of the application. But a group that could outlast its item would need a time limit too. */
     private static boolean mayEndWithItem(AggregateProcessor aggregator) {
         return (aggregator.getCompletionPredicate() != null || aggregator.getCompletionSizeExpression() != null)
-                && aggregator.getCompletionTimeout() <= 0
-                && aggregator.getCompletionTimeoutExpression() == null
-                && aggregator.getCompletionInterval() <= 0;
+                && !hasTimer(aggregator);
+    }
+
+    /** Whether a time-out or an interval completes groups. */
+    static boolean hasTimer(AggregateProcessor aggregator) {
+        return aggregator.getCompletionTimeout() > 0
+                || aggregator.getCompletionTimeoutExpression() != null
+                || aggregator.getCompletionInterval() > 0;
     }
 
     private static boolean isInSplit(RouteOutline outline, OutlineStep step) {
