@@ -135,7 +135,18 @@ abstract class AggregatingMembers extends CuredMembers {
         }
     }
 
-    Path deliver(String order) throws IOException {
+    /** Lets a hang while it adds this order to its open group. Returns the order's file. */
+    Path hangWhileAdding(StoredGroups ofA, String order) throws IOException {
+        ofA.beforeWrite = () -> {
+            journal.write("a adds");
+            hang();
+        };
+        Path file = deliver(order);
+        awaitEntry("a adds");
+        return file;
+    }
+
+    private Path deliver(String order) throws IOException {
         Path inbox = Files.createDirectories(folder.resolve("inbox"));
         return Files.move(Files.writeString(folder.resolve("part"), order), inbox.resolve(order));
     }

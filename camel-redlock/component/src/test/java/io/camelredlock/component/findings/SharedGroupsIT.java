@@ -82,34 +82,27 @@ final class SharedGroupsIT extends AggregatingMembers {
         assertThat(sent()).containsExactly("b sends 1,2");
     }
 
-    /** The limit of the cure. The test hides the file from b, as a broker hides a message that a has received. */
+    /** The limit of the cure: a writes back a group that b has sent meanwhile, and so revives its id. */
     @Test
-    void aLeaderThatHangsInsideTheAggregatorBeyondItsLeaseCanLoseThatOrder() throws Exception {
+    void aLeaderThatHangsInsideTheAggregatorBeyondItsLeaseCanLoseABatch() throws Exception {
         skipsRepeats = true;
         a.withShortTtl();
         b.withShortTtl();
-        ofA.beforeRemoval = () -> {
-            journal.write("a completes");
-            hang();
-        };
-        startBoth();
+        start(a, ofA, batch -> batch.completionSize(3));
         order("1");
-        Path file = deliver("2");
-        awaitEntry("a completes");
-        Path hidden = Files.move(file, folder.resolve("hidden"));
+        start(b, ofB, batch -> batch.completionSize(3));
+        Path file = hangWhileAdding(ofA, "2");
 
         network.cut();
-        awaitLead(b);
+        await("b takes the order").until(() -> Files.notExists(file));
         order("3");
         awaitEntry("b confirms");
-        b.context.getRouteController().stopRoute("work");
-        Files.move(hidden, file);
         workMayEnd.countDown();
-        await("the source counts the order as done").until(() -> Files.notExists(file));
-        b.context.getRouteController().startRoute("work");
+        await("a writes its group").until(() -> !ofB.isEmpty());
+        order("4");
 
         await().until(ofB::isEmpty);
-        assertThat(sent()).containsExactly("b sends 1,3");
+        assertThat(sent()).containsExactly("b sends 1,2,3");
     }
 
     @Test

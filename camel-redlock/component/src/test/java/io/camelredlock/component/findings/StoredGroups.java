@@ -17,8 +17,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** One member's aggregation repository in a real database. It writes to the journal what Camel does with it. */
 final class StoredGroups extends ClusteredJdbcAggregationRepository {
 
-    /** Runs when the member has read a group in order to send it, and has not yet taken it from the table. */
-    volatile Runnable beforeRemoval = () -> {};
+    /** Runs when the member has read a group and added an item, and has not yet written it back. */
+    volatile Runnable beforeWrite = () -> {};
 
     private final String member;
     private final Journal journal;
@@ -54,9 +54,9 @@ final class StoredGroups extends ClusteredJdbcAggregationRepository {
     }
 
     @Override
-    public void remove(CamelContext camel, String key, Exchange group) {
-        beforeRemoval.run();
-        super.remove(camel, key, group);
+    public Exchange add(CamelContext camel, String key, Exchange group) {
+        beforeWrite.run();
+        return super.add(camel, key, group);
     }
 
     @Override

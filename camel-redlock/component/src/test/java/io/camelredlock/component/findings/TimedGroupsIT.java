@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.TestMember;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +34,6 @@ final class TimedGroupsIT extends AggregatingMembers {
 
     private final ScheduledExecutorService timerOfA = Executors.newSingleThreadScheduledExecutor();
     private final CompletableFuture<?> timerMayRun = new CompletableFuture<>();
-    private final CompletableFuture<?> followerMayGoOn = new CompletableFuture<>();
 
     enum Timer {
         INTERVAL,
@@ -50,7 +51,6 @@ final class TimedGroupsIT extends AggregatingMembers {
 
     @AfterEach
     void stopTimer() {
-        followerMayGoOn.complete(null);
         timerOfA.shutdownNow();
         timerMayRun.complete(null);
     }
@@ -64,8 +64,11 @@ final class TimedGroupsIT extends AggregatingMembers {
         start(a, ofA, batch -> timer.completes(batch).timeoutCheckerExecutorService(timerOfA));
         order("1");
 
-        start(b, slowFollower(), timer::completes);
-        addOrderWhileFollowerCompletes();
+        Path file = hangWhileAdding(ofA, "2");
+        start(b, groups("b", "orders"), timer::completes);
+        awaitEntry("b confirms");
+        workMayEnd.countDown();
+        await("the source counts the order as done").until(() -> Files.notExists(file));
         timerMayRun.complete(null);
 
         await().until(ofA::isEmpty);
@@ -75,39 +78,24 @@ final class TimedGroupsIT extends AggregatingMembers {
     }
 
     @Test
-    void aFollowerThatStopsLosesAnOrderInTheSameWay() throws Exception {
+    void aFollowerThatStopsLosesOrdersInTheSameWay() throws Exception {
         skipsRepeats = true;
         StoredGroups ofA = groups("a", "orders");
         Consumer<AggregateDefinition> untilNine =
                 batch -> batch.completionPredicate(Builder.body().endsWith("9")).forceCompletionOnStop();
         start(a, ofA, untilNine);
         order("1");
-        start(b, slowFollower(), untilNine);
+        start(b, groups("b", "orders"), untilNine);
 
-        CompletableFuture<?> stop = CompletableFuture.runAsync(b::close, task -> new Thread(task).start());
-        addOrderWhileFollowerCompletes();
-        stop.get();
+        hangWhileAdding(ofA, "2");
+        b.close();
+        workMayEnd.countDown();
+        await().until(() -> journal.has("a confirms") || journal.has("b confirms"));
         order("9");
 
         await().until(ofA::isEmpty);
-        assertThat(batches()).contains("1").noneMatch(batch -> batch.contains("2"));
+        assertThat(batches()).containsExactly("1");
         assertFinding(false, FINDING);
-    }
-
-    private StoredGroups slowFollower() {
-        StoredGroups groups = groups("b", "orders");
-        groups.beforeRemoval = () -> {
-            journal.write("b completes");
-            followerMayGoOn.join();
-        };
-        return groups;
-    }
-
-    private void addOrderWhileFollowerCompletes() throws Exception {
-        awaitEntry("b completes");
-        order("2");
-        followerMayGoOn.complete(null);
-        await().until(() -> journal.has("a confirms") || journal.has("b confirms"));
     }
 
     private List<String> batches() {
@@ -121,7 +109,7 @@ final class TimedGroupsIT extends AggregatingMembers {
     void withOwnTablesAFollowerLeavesOpenGroupsAndRunningBatchesAlone(Timer timer) throws Exception {
         StoredGroups ofA = startWithOwnTables(timer, "1");
 
-        awaitScansOfFollower();
+        ofA.beforeWrite = this::awaitScansOfFollower;
         order("0");
         timerMayRun.complete(null);
         awaitEntry("a hangs");

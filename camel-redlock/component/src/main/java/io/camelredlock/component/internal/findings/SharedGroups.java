@@ -44,19 +44,19 @@ final class SharedGroups {
     private static final Pattern BY_EXCHANGE_ID = Pattern.compile("[^$]*\\$(simple)?\\{exchangeId}[^$]*");
 
     private static final String STORES =
-            "has an aggregator with a JdbcAggregationRepository, which followers use too. ";
+            "has an aggregator with a JdbcAggregationRepository. If the members share its tables, ";
 
     private static final Risk REPEATS = new Risk(
             FindingId.FOLLOWERS_SEND_GROUPS,
-            STORES + "They take the leader's running batch for a crashed one, and send it again",
+            STORES + "followers take the leader's running batch for a crashed one, and send it again",
             "Put all steps after aggregate into idempotentConsumer(simple(\"${exchangeId}\"), once), where once is an"
                     + " io.camelredlock.component.RedlockIdempotentRepository. Remove forceCompletionOnStop, or a"
                     + " follower that stops can lose items");
 
     private static final Risk RACES = new Risk(
             FindingId.FOLLOWERS_SEND_GROUPS,
-            STORES + "Their timers send a group while the leader adds to it, so its items repeat, and behind an"
-                    + " idempotentConsumer some are lost",
+            STORES + "a follower's timer can send a group while the leader adds to it. Its items then repeat, or behind"
+                    + " an idempotentConsumer some are lost",
             "Give each member tables of its own, by a repositoryName that it keeps across restarts, and set"
                     + " forceCompletionOnStop. After a crash or a lost lease, its groups wait until it restarts or leads"
                     + " again. The finding stays, so acknowledge it");
