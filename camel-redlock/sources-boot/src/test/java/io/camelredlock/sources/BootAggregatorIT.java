@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.benchmarks.routes.Postgres;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.component.findings.StoredGroups;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestRoutes;
@@ -23,13 +24,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apache.camel.CamelContext;
-import org.apache.camel.Exchange;
 import org.apache.camel.builder.Builder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.AggregateDefinition;
 import org.apache.camel.model.ProcessorDefinition;
-import org.apache.camel.processor.aggregate.jdbc.JdbcAggregationRepository;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +39,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** Follows both cures of {@code followers-send-groups} on PostgreSQL, with the pool and transactions of Spring Boot. */
@@ -127,7 +124,7 @@ final class BootAggregatorIT {
                                 .routeId("work")
                                 .routePolicy(new RedlockLeadershipPolicy())
                                 .convertBodyTo(String.class)
-                                .aggregate(r.constant("all"), BootAggregatorIT::join)
+                                .aggregate(r.constant("all"), StoredGroups::join)
                                 .aggregationRepository(groups(beans, name, table)))
                         .process(journal.workUntil(workMayEnd, name))
                         .process(batch ->
@@ -137,36 +134,9 @@ final class BootAggregatorIT {
         return members.element().getBean(CamelContext.class);
     }
 
-    private JdbcAggregationRepository groups(BeanFactory beans, String member, String table) {
-        DataSource pool = beans.getBean(DataSource.class);
-        for (String name : List.of(table, table + "_completed")) {
-            new JdbcTemplate(pool)
-                    .execute("create table if not exists " + name
-                            + " (id varchar(255) primary key, exchange bytea not null, version bigint not null)");
-        }
-        return new JdbcAggregationRepository(beans.getBean(PlatformTransactionManager.class), table, pool) {
-            @Override
-            public Exchange recover(CamelContext camel, String exchangeId) {
-                Exchange batch = super.recover(camel, exchangeId);
-                journal.write(member + " recovers");
-                return batch;
-            }
-
-            @Override
-            public boolean confirmWithResult(CamelContext camel, String exchangeId) {
-                journal.write(member + " confirms");
-                return super.confirmWithResult(camel, exchangeId);
-            }
-        };
-    }
-
-    private static Exchange join(@Nullable Exchange group, Exchange item) {
-        if (group == null) {
-            return item;
-        }
-        group.getMessage()
-                .setBody(group.getMessage().getBody() + "," + item.getMessage().getBody());
-        return group;
+    private StoredGroups groups(BeanFactory beans, String member, String table) {
+        PlatformTransactionManager transactions = beans.getBean(PlatformTransactionManager.class);
+        return new StoredGroups(transactions, beans.getBean(DataSource.class), table, member, journal);
     }
 
     /** Camel ignores a file whose name begins with a dot. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our factory meets a component with {@code batching=true}. {@code KafkaBatchesIT} runs the cure that keeps the batches. */
+/** Our factory meets a component with {@code batching=true}. {@code KafkaBatchesIT} runs the other cure. */
 @Tag("slow")
 @Tag("scenario")
 final class KafkaBatchCureIT extends CuredMembers {

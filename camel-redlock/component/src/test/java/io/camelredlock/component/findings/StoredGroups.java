@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /** One member's aggregation repository in a real database. It writes to the journal what Camel does with it. */
-final class StoredGroups extends ClusteredJdbcAggregationRepository {
+public final class StoredGroups extends ClusteredJdbcAggregationRepository {
 
     /** Runs when the member has read a group and added an item, and has not yet written it back. */
     volatile Runnable beforeWrite = () -> {};
@@ -24,13 +25,22 @@ final class StoredGroups extends ClusteredJdbcAggregationRepository {
     private final Journal journal;
 
     StoredGroups(DataSource database, String table, String member, Journal journal) {
-        super(new DataSourceTransactionManager(database), table, database);
+        this(new DataSourceTransactionManager(database), database, table, member, journal);
+    }
+
+    public StoredGroups(
+            PlatformTransactionManager transactions,
+            DataSource database,
+            String table,
+            String member,
+            Journal journal) {
+        super(transactions, table, database);
         this.member = member;
         this.journal = journal;
         for (String name : List.of(table, table + "_completed")) {
             new JdbcTemplate(database)
                     .execute("create table if not exists " + name + " (id varchar(255) primary key,"
-                            + " exchange blob not null, version bigint not null, instance_id varchar(255))");
+                            + " exchange bytea not null, version bigint not null, instance_id varchar(255))");
         }
     }
 
@@ -39,7 +49,7 @@ final class StoredGroups extends ClusteredJdbcAggregationRepository {
     }
 
     /** A strategy that such a repository can store: it keeps the items in the body of the first exchange. */
-    static Exchange join(@Nullable Exchange group, Exchange item) {
+    public static Exchange join(@Nullable Exchange group, Exchange item) {
         if (group == null) {
             return item;
         }
