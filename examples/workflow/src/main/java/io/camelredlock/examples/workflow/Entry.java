@@ -13,6 +13,6 @@ record Entry(String order, String run, String step, long token, String place) {
 
     @Override
     public String toString() {
-        return String.format("%-8s of %s, run %s, token %d, in %s", step, order, run, token, place);
+        return String.format("%-8s of %s, run %s, token %s, in %s", step, order, run, token, place);
     }
 }
