@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import static io.camelredlock.benchmarks.clients.ClientProcess.PLAIN_CAMEL;
+
 import io.camelredlock.benchmarks.clients.ClientProcess;
 import io.camelredlock.benchmarks.routes.CallingRoutes.Shape;
 import io.camelredlock.benchmarks.routes.StartingMember;
@@ -9,40 +11,37 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
- * Measures the CPU time of a start with many routes that call each other, beside plain Camel. Each sample has a new JVM, because a
- * real start is cold too. Select with {@code shapes=diamond,circle}, {@code routes=100} or {@code parts=start}.
+ * Measures a whole process, from its launch until each clustered route has passed a message, beside camel-master with
+ * Camel's file lock. Select with {@code applications=main:10,boot:100}, {@code shapes=diamond,circle} or
+ * {@code samples=9}.
  *
- * @param isLater whether the routes are added to a running context
+ * @param runtime {@code main} for Camel Main, or {@code boot} for Spring Boot
  */
-record StartCost(Shape shape, int routes, boolean isLater) {
-
-    /** Seconds of CPU time: of the calling thread, and of the whole JVM with its compiler and collector. */
-    private record Cpu(double thread, double jvm) {}
+record StartCost(String runtime, int routes, Shape shape) {
 
     /** The overview is the first after one more route, and so checks all routes again. */
-    private record Sample(Cpu start, Cpu overview) {}
+    private record Sample(double cpuSeconds, double seconds, double overviewCpuSeconds) {}
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Scale scale = Scale.of(arguments);
         Report report = new Report("start-cost");
-        List<Shape> shapes = System.getProperty("shapes") == null
-                ? List.of(Shape.values())
-                : setting("shapes", "").stream()
-                        .map(name -> Shape.valueOf(name.toUpperCase(Locale.ROOT)))
-                        .toList();
-        List<String> parts = setting("parts", "start,later");
-        if (!List.of("start", "later").containsAll(parts)) {
-            throw new IllegalArgumentException("parts may name start and later, but is " + parts);
-        }
-        for (String routes : setting("routes", Scale.of(arguments).isQuick() ? "20" : "100,1000")) {
-            for (Shape shape : shapes) {
-                for (String part : parts) {
-                    new StartCost(shape, Integer.parseInt(routes), part.equals("later")).compare(report);
-                }
+        for (String application : setting("applications", "main:10,boot:10" + (scale.isQuick() ? "" : ",main:1000"))) {
+            if (!application.matches("(main|boot):[1-9][0-9]+")) {
+                throw new IllegalArgumentException(
+                        "an application is main:ROUTES or boot:ROUTES, with at least 10 routes, but is " + application);
+            }
+            String[] words = application.split(":", -1);
+            for (String shape : setting("shapes", "separate")) {
+                new StartCost(words[0], Integer.parseInt(words[1]), Shape.valueOf(shape.toUpperCase(Locale.ROOT)))
+                        .compare(scale, report);
             }
         }
         report.print();
@@ -52,42 +51,65 @@ record StartCost(Shape shape, int routes, boolean isLater) {
         return List.of(System.getProperty(name, byDefault).split(",", -1));
     }
 
-    private void compare(Report report) throws IOException {
-        Cpu plain = sample(ClientProcess.PLAIN_CAMEL).start;
-        for (String name : ClientProcess.enginesAnd()) {
-            Sample ours = sample(name);
-            report.add(new Row()
-                    .with("shape", shape.name().toLowerCase(Locale.ROOT))
-                    .with("routes", routes)
-                    .with("part", isLater ? "later" : "start")
-                    .with("client", name)
-                    .with("plainSeconds", plain.jvm)
-                    .with("seconds", ours.start.jvm)
-                    .with("ratio", ours.start.jvm / plain.jvm)
-                    .with("overviewSeconds", ours.overview.jvm)
-                    .with("plainThreadSeconds", plain.thread)
-                    .with("threadSeconds", ours.start.thread)
-                    .with("overviewThreadSeconds", ours.overview.thread));
+    /** The clients take turns, so that other work on the machine slows all of them alike. */
+    private void compare(Scale scale, Report report) throws IOException, InterruptedException {
+        int count = Integer.getInteger("samples", scale.pick(1, routes < 1000 ? 5 : 3));
+        String plainClassPath = ApplicationLibraries.classPath(runtime, false);
+        String ourClassPath = ApplicationLibraries.classPath(runtime, true);
+        List<Sample> plain = new ArrayList<>();
+        Map<String, List<Sample>> ours = new LinkedHashMap<>();
+        for (int i = 0; i < count; i++) {
+            plain.add(sample(PLAIN_CAMEL, plainClassPath));
+            for (String name : ClientProcess.enginesAnd()) {
+                ours.computeIfAbsent(name, any -> new ArrayList<>()).add(sample(name, ourClassPath));
+            }
+        }
+        ours.forEach((name, samples) -> report.add(new Row()
+                .with("runtime", runtime)
+                .with("routes", routes)
+                .with("shape", shape.name().toLowerCase(Locale.ROOT))
+                .with("client", name)
+                .with("plainCpuSeconds", median(plain, Sample::cpuSeconds))
+                .with("cpuSeconds", median(samples, Sample::cpuSeconds))
+                .with("ratio", median(samples, Sample::cpuSeconds) / median(plain, Sample::cpuSeconds))
+                .with("plainSeconds", median(plain, Sample::seconds))
+                .with("seconds", median(samples, Sample::seconds))
+                .with("overviewCpuSeconds", median(samples, Sample::overviewCpuSeconds))));
+    }
+
+    private static double median(List<Sample> samples, ToDoubleFunction<Sample> figure) {
+        return Runner.median(samples.stream().mapToDouble(figure));
+    }
+
+    private Sample sample(String name, String classPath) throws IOException {
+        boolean isPlain = name.equals(PLAIN_CAMEL);
+        Path folder = inboxes();
+        try (RedisNodes nodes = RedisNodes.start(1)) {
+            long launch = System.nanoTime();
+            try (ClientProcess jvm = ClientProcess.jvm(name, StartingMember.class.getName(), classPath)) {
+                jvm.send(isPlain ? folder.resolve("locks").toString() : nodes.addresses());
+                jvm.send(folder.toString());
+                jvm.ask(runtime + " " + shape + " " + routes);
+                Duration cpu = jvm.cpuTime();
+                double seconds = (System.nanoTime() - launch) / 1e9;
+                return new Sample(cpu.toMillis() / 1e3, seconds, isPlain ? 0 : overviewCpuSeconds(jvm));
+            }
         }
     }
 
-    private Sample sample(String name) throws IOException {
-        boolean isPlain = name.equals(ClientProcess.PLAIN_CAMEL);
+    /** Creates a folder with an inbox for each poller, and one file in each inbox. */
+    private Path inboxes() throws IOException {
         Path folder = Files.createTempDirectory(Files.createDirectories(Path.of("target", "start-cost")), "");
-        try (RedisNodes nodes = RedisNodes.start(1);
-                ClientProcess jvm = ClientProcess.jvm(name, StartingMember.class)) {
-            jvm.send(isPlain ? folder.toString() : nodes.addresses());
-            jvm.send(folder.toString());
-            jvm.ask(isLater ? "start" : "build");
-            Cpu start = cpuOf(jvm, "add " + shape + " " + routes, "start");
-            jvm.ask("addOne");
-            return new Sample(start, isPlain ? new Cpu(0, 0) : cpuOf(jvm, "overview"));
+        for (int i = 0; i < shape.pollersAmong(routes); i++) {
+            Files.writeString(Files.createDirectory(folder.resolve("inbox" + i)).resolve("order" + i), "an order");
         }
+        return folder;
     }
 
-    private static Cpu cpuOf(ClientProcess jvm, String... orders) {
+    private static double overviewCpuSeconds(ClientProcess jvm) {
+        jvm.ask("addOne");
         Duration before = jvm.cpuTime();
-        long nanos = Stream.of(orders).mapToLong(jvm::ask).sum();
-        return new Cpu(nanos / 1e9, jvm.cpuTime().minus(before).toMillis() / 1e3);
+        jvm.ask("overview");
+        return jvm.cpuTime().minus(before).toMillis() / 1e3;
     }
 }

@@ -61,8 +61,7 @@ public final class ClientProcess implements AutoCloseable {
         return clients;
     }
 
-    private static String classPath(String name) {
-        String todays = System.getProperty("java.class.path");
+    private static String classPath(String name, String todays) {
         return switch (name) {
             case BASELINE -> Path.of(System.getProperty(BASELINE)) + File.separator + "*" + File.pathSeparator + todays;
             case PLAIN_CAMEL ->
@@ -86,6 +85,11 @@ public final class ClientProcess implements AutoCloseable {
 
     /** Starts another program that answers each order with a number. */
     public static ClientProcess jvm(String name, Class<?> main) throws IOException {
+        return jvm(name, main.getName(), System.getProperty("java.class.path"));
+    }
+
+    /** Starts such a program with other libraries than this JVM has. */
+    public static ClientProcess jvm(String name, String main, String classPath) throws IOException {
         return new ClientProcess(
                 name,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -93,8 +97,8 @@ public final class ClientProcess implements AutoCloseable {
                 "-Xlog:all=warning:stderr", // On standard output, a warning of the JVM would pass for a reply.
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                 "-cp",
-                classPath(name),
-                main.getName(),
+                classPath(name, classPath),
+                main,
                 name);
     }
 

@@ -16,7 +16,7 @@ final class ComparedCamel {
     static void exitOnFailure() {
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();
-            System.exit(1);
+            Runtime.getRuntime().halt(1); // The shutdown hook of Camel Main would wait a minute.
         });
     }
 
@@ -26,7 +26,11 @@ final class ComparedCamel {
         if (isPlain != (context.getComponent("redlock", true, false) == null)) {
             throw new IllegalStateException("the class path of " + name + " is wrong");
         }
-        context.addService(isPlain ? fileLock(address) : redlock(address));
+        context.addService(clusterService(name, address));
+    }
+
+    static CamelClusterService clusterService(String name, String address) {
+        return name.equals(ClientProcess.PLAIN_CAMEL) ? fileLock(address) : redlock(address);
     }
 
     private static CamelClusterService fileLock(String folder) {
