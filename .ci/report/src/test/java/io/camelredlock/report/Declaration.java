@@ -17,17 +17,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.Name;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * A test as the sources declare it, with the tags of its method and of the classes around it. A class counts as a test too if its
- * tests may all be inherited or be fields.
+ * A test as the sources declare it, with the tags and conditions of its method and of the classes around it. A class
+ * counts as a test too if its tests may all be inherited or be fields.
  *
  * @param classFile the path of its outermost class, as Surefire matches it
+ * @param conditions each annotation that can switch it off, with its first value, such as {@code EnabledOnOs OS.LINUX}
  */
-record Declaration(String classFile, String name, Set<String> tags) {
+record Declaration(String classFile, String name, Set<String> tags, Set<String> conditions) {
 
     private static final Set<String> TESTS =
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
@@ -44,7 +46,8 @@ record Declaration(String classFile, String name, Set<String> tags) {
                 for (Tree type : file.getTypeDecls()) {
                     if (type instanceof ClassTree outermost
                             && !outermost.getModifiers().getFlags().contains(Modifier.ABSTRACT)) {
-                        collect(folder + "/" + outermost.getSimpleName() + ".class", outermost, Set.of(), tests);
+                        String classFile = folder + "/" + outermost.getSimpleName() + ".class";
+                        collect(new Declaration(classFile, "", Set.of(), Set.of()), outermost, tests);
                     }
                 }
             }
@@ -52,20 +55,19 @@ record Declaration(String classFile, String name, Set<String> tags) {
         return tests;
     }
 
-    private static void collect(String classFile, ClassTree type, Set<String> outerTags, List<Declaration> tests) {
-        Set<String> tags = withTags(outerTags, type.getModifiers());
+    private static void collect(Declaration outer, ClassTree type, List<Declaration> tests) {
+        Declaration whole = outer.member(type.getSimpleName(), type.getModifiers());
         int before = tests.size();
         for (Tree member : type.getMembers()) {
             if (member instanceof ClassTree nested) {
-                collect(classFile, nested, tags, tests);
+                collect(whole, nested, tests);
             } else if (member instanceof MethodTree method && has(method.getModifiers(), TESTS)) {
-                tests.add(
-                        new Declaration(classFile, method.getName().toString(), withTags(tags, method.getModifiers())));
+                tests.add(whole.member(method.getName(), method.getModifiers()));
             }
         }
-        String name = type.getSimpleName().toString();
-        if (tests.size() == before && (name.matches(".*(Test|IT)") || has(type.getModifiers(), Set.of("Nested")))) {
-            tests.add(new Declaration(classFile, name, tags));
+        if (tests.size() == before
+                && (whole.name.matches(".*(Test|IT)") || has(type.getModifiers(), Set.of("Nested")))) {
+            tests.add(whole);
         }
     }
 
@@ -75,13 +77,24 @@ record Declaration(String classFile, String name, Set<String> tags) {
                         found -> annotations.contains(found.getAnnotationType().toString()));
     }
 
-    private static Set<String> withTags(Set<String> outer, ModifiersTree modifiers) {
-        Set<String> tags = new HashSet<>(outer);
+    /** Returns a class or method inside this one, which adds its own annotations to those that it inherits. */
+    private Declaration member(Name member, ModifiersTree modifiers) {
+        Set<String> allTags = new HashSet<>(tags);
+        Set<String> allConditions = new HashSet<>(conditions);
         for (AnnotationTree annotation : modifiers.getAnnotations()) {
-            if (annotation.getAnnotationType().toString().equals("Tag")) {
-                tags.add(annotation.getArguments().get(0).toString().replaceAll(".*\"(.+)\"", "$1"));
+            String type = annotation.getAnnotationType().toString();
+            if (type.equals("Tag")) {
+                allTags.add(firstValue(annotation));
+            } else if (type.matches("(.*\\.)?(En|Dis)abled\\w*")) {
+                allConditions.add(type + " " + firstValue(annotation));
             }
         }
-        return tags;
+        return new Declaration(classFile, member.toString(), allTags, allConditions);
+    }
+
+    private static String firstValue(AnnotationTree annotation) {
+        return annotation.getArguments().isEmpty()
+                ? ""
+                : annotation.getArguments().get(0).toString().replaceAll("^\\w+ = |\"", "");
     }
 }
