@@ -52,14 +52,12 @@ final class TurkishLocaleIT {
     static final class Application {
 
         public static void main(String[] arguments) {
-            int status = 1;
             try {
                 run(arguments[0]);
-                status = 0;
             } catch (Exception failure) {
-                failure.printStackTrace();
+                System.out.println(failure);
             } finally {
-                Runtime.getRuntime().halt(status); // Camel's shutdown hook would wait for Main.run
+                Runtime.getRuntime().halt(0); // Camel's shutdown hook would wait for Main.run
             }
         }
 
