@@ -82,18 +82,21 @@ record StartCost(String runtime, int routes, Shape shape) {
     }
 
     private Sample sample(String name, String classPath) throws IOException {
-        boolean isPlain = name.equals(PLAIN_CAMEL);
-        Path folder = inboxes();
         try (RedisNodes nodes = RedisNodes.start(1)) {
-            long launch = System.nanoTime();
-            try (ClientProcess jvm = ClientProcess.jvm(name, StartingMember.class.getName(), classPath)) {
-                jvm.send(isPlain ? folder.resolve("locks").toString() : nodes.addresses());
-                jvm.send(folder.toString());
-                jvm.ask(runtime + " " + shape + " " + routes);
-                Duration cpu = jvm.cpuTime();
-                double seconds = (System.nanoTime() - launch) / 1e9;
-                return new Sample(cpu.toMillis() / 1e3, seconds, isPlain ? 0 : overviewCpuSeconds(jvm));
-            }
+            return sample(name, classPath, nodes, inboxes());
+        }
+    }
+
+    private Sample sample(String name, String classPath, RedisNodes nodes, Path folder) throws IOException {
+        boolean isPlain = name.equals(PLAIN_CAMEL);
+        long launch = System.nanoTime();
+        try (ClientProcess jvm = ClientProcess.jvm(name, StartingMember.class.getName(), classPath)) {
+            jvm.send(isPlain ? folder.resolve("locks").toString() : nodes.addresses());
+            jvm.send(folder.toString());
+            jvm.ask(runtime + " " + shape + " " + routes);
+            Duration cpu = jvm.cpuTime();
+            double seconds = (System.nanoTime() - launch) / 1e9;
+            return new Sample(cpu.toMillis() / 1e3, seconds, isPlain ? 0 : overviewCpuSeconds(jvm));
         }
     }
 
