@@ -11,15 +11,17 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.utils.VersionLoader;
 
 /** A queue or topic of Artemis, which the members reach over TCP. */
-final class JmsSource implements Source {
+final class JmsSource implements RestartableSource {
 
     private final JmsBroker broker = new JmsBroker();
+    private final Path folder;
     private final int port;
     private final ActiveMQConnectionFactory connections;
-    private final JMSContext sender;
     private final Destination destination;
+    private JMSContext sender;
 
     JmsSource(Path folder, Function<JMSContext, Destination> destination) throws Exception {
+        this.folder = folder;
         broker.startWithJournal(folder);
         port = broker.listen();
         connections = newConnections(port);
@@ -46,14 +48,26 @@ final class JmsSource implements Source {
     }
 
     @Override
+    public void stop() throws Exception {
+        sender.close();
+        broker.stop();
+    }
+
+    @Override
+    public void startAgain() throws Exception {
+        broker.startWithJournal(folder);
+        broker.listen(port);
+        sender = connections.createContext();
+    }
+
+    @Override
     public String server() {
         return "Artemis " + VersionLoader.getVersion().getFullVersion();
     }
 
     @Override
     public void close() throws Exception {
-        sender.close();
+        stop();
         connections.close();
-        broker.stop();
     }
 }

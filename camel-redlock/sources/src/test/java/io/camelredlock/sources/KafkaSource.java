@@ -8,7 +8,7 @@ import java.util.Map;
 import org.apache.kafka.common.utils.AppInfoParser;
 
 /** The topic "orders" of Kafka. */
-final class KafkaSource implements Source {
+final class KafkaSource implements RestartableSource {
 
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 3;
@@ -28,6 +28,16 @@ final class KafkaSource implements Source {
     @Override
     public void send(int item) throws Exception {
         broker.send(TOPIC, item % PARTITIONS, Integer.toString(item));
+    }
+
+    @Override
+    public void stop() {
+        broker.stop();
+    }
+
+    @Override
+    public void startAgain() {
+        broker.startAgain();
     }
 
     @Override

@@ -26,15 +26,24 @@ final class RabbitBroker implements AutoCloseable {
             "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none";
 
     private final int port = FreePorts.next();
+    private final Path folder;
     private final ServerProcess portMapper;
-    private final ServerProcess broker;
-    private final Channel channel;
+    private final ProcessBuilder command;
+    private ServerProcess broker;
+    private Channel channel;
 
     RabbitBroker(Path folder) throws IOException, TimeoutException {
+        this.folder = folder;
         // Erlang would otherwise start its port mapper as a daemon, which outlives the test.
         String mapperPort = Integer.toString(FreePorts.next());
         portMapper = new ServerProcess(folder, new ProcessBuilder("epmd", "-address", HOST, "-port", mapperPort));
-        broker = new ServerProcess(folder, command(folder, mapperPort));
+        command = command(mapperPort);
+        start();
+    }
+
+    /** Starts the broker on its data and its port, also after a {@link #kill}. */
+    synchronized void start() throws IOException, TimeoutException {
+        broker = new ServerProcess(folder, command);
         ConnectionFactory connections = new ConnectionFactory();
         connections.setHost(HOST);
         connections.setPort(port);
@@ -43,7 +52,7 @@ final class RabbitBroker implements AutoCloseable {
         channel.confirmSelect();
     }
 
-    private ProcessBuilder command(Path folder, String mapperPort) throws IOException {
+    private ProcessBuilder command(String mapperPort) throws IOException {
         Path noPlugins = Files.writeString(folder.resolve("plugins"), "[].");
         ProcessBuilder command = new ProcessBuilder(PROGRAM);
         Map<String, String> settings = command.environment();
@@ -80,10 +89,14 @@ final class RabbitBroker implements AutoCloseable {
         channel.waitForConfirmsOrDie();
     }
 
-    @Override
-    public void close() {
+    synchronized void kill() {
         channel.getConnection().abort();
         broker.close();
+    }
+
+    @Override
+    public void close() {
+        kill();
         portMapper.close();
     }
 }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** The queue "orders" of RabbitMQ. */
-final class RabbitSource implements Source {
+final class RabbitSource implements RestartableSource {
 
     private static final String QUEUE = "orders";
 
@@ -25,6 +25,16 @@ final class RabbitSource implements Source {
     @Override
     public void send(int item) throws IOException, InterruptedException {
         broker.send(QUEUE, Integer.toString(item));
+    }
+
+    @Override
+    public void stop() {
+        broker.kill();
+    }
+
+    @Override
+    public void startAgain() throws Exception {
+        broker.start();
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.camel.CamelContext;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/** The drill of one row on its server, with all events. It tolerates what the row admits. */
+/** The drill of one row on its server, with all events, and then the restart of that server. It tolerates what the row admits. */
 final class Rehearsal {
 
     /** Enough for a login on a busy machine, but less than the 45 s after which Kafka or Camel gives up on a consumer. */
@@ -71,6 +71,18 @@ final class Rehearsal {
         assertThatAnAdmittedLossHappened(report, Event.NO_LEADER);
         assertThatAnAdmittedLossHappened(report, Event.CUT_OFF, Event.REDIS_AWAY, Event.REDIS_EMPTY);
         assertThatAnAdmittedLossHappened(report, Event.CRASH);
+        if (row.isTestedWithRestart()) {
+            verifyRestart(name);
+        }
+    }
+
+    private void verifyRestart(String name) throws Exception {
+        List<Integer> repeated = new ServerRestart(
+                        application.platform(), row, application.properties(), (RestartableSource) source)
+                .repeatedItems();
+
+        System.out.println(name + "\nrestart of the server: none missing, " + repeated.size() + " repeated");
+        assertThat(repeated).as("repeated at a restart").hasSizeLessThanOrEqualTo(row.admittedRepeatsAtRestart());
     }
 
     /** Repeats are not demanded, because they depend on the moment of the fault. */

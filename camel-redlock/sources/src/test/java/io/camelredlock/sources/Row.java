@@ -21,17 +21,22 @@ import java.util.stream.Collectors;
  *
  * @param section has the URI in a code block, a sentence that begins with "Add" and one that begins with "Tested with"
  */
-record Row(String source, String orderly, String lostLease, String crash, String section) {
+record Row(String source, String orderly, String lostLease, String crash, String restart, String section) {
 
     private static final Path PAGE = Path.of("../..", "src-docs/reference/sources.md");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[(.+?)]\\(#.+?\\) \\|(.+)\\|(.+)\\|(.+)\\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[(.+?)]\\(#.+?\\) \\|(.+)\\|(.+)\\|(.+)\\|(.+)\\|$");
 
     static List<Row> all() throws IOException {
         String page = Files.readString(PAGE);
         return ROW.matcher(page)
                 .results()
-                .map(row ->
-                        new Row(row.group(1), row.group(2), row.group(3), row.group(4), section(page, row.group(1))))
+                .map(row -> new Row(
+                        row.group(1),
+                        row.group(2),
+                        row.group(3),
+                        row.group(4),
+                        row.group(5),
+                        section(page, row.group(1))))
                 .toList();
     }
 
@@ -61,7 +66,7 @@ record Row(String source, String orderly, String lostLease, String crash, String
 
     /** Returns this row for a user who leaves out what the pattern matches. */
     Row without(String pattern) {
-        return new Row(source, orderly, lostLease, crash, section.replaceAll(pattern, ""));
+        return new Row(source, orderly, lostLease, crash, restart, section.replaceAll(pattern, ""));
     }
 
     /** Returns the URI behind {@code master:orders:}. */
@@ -80,6 +85,10 @@ record Row(String source, String orderly, String lostLease, String crash, String
 
     boolean isTestedOnSpringBoot() {
         return !tested().contains("without Spring Boot");
+    }
+
+    boolean isTestedWithRestart() {
+        return !restart.contains("not tested");
     }
 
     /** Returns the properties that the section asks of an application on Spring Boot. */
@@ -132,9 +141,16 @@ record Row(String source, String orderly, String lostLease, String crash, String
         if (fault == Fault.STANDSTILL) {
             return 0;
         }
-        String verb = fault == Fault.MISSING ? "loses" : "repeats";
+        return admitted(fault == Fault.MISSING ? "loses" : "repeats", cellOf(event));
+    }
+
+    int admittedRepeatsAtRestart() {
+        return admitted("repeats", restart);
+    }
+
+    private static int admitted(String verb, String cell) {
         Matcher admitted =
-                Pattern.compile("\\*\\*" + verb + "\\*\\*(?: up to (\\d+))?").matcher(cellOf(event));
+                Pattern.compile("\\*\\*" + verb + "\\*\\*(?: up to (\\d+))?").matcher(cell);
         if (!admitted.find()) {
             return 0;
         }

@@ -13,16 +13,16 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The table "orders" of a PostgreSQL, which ends with this JVM. */
-final class TableSource implements Source {
+final class TableSource implements RestartableSource {
 
     private final PGSimpleDataSource database = new PGSimpleDataSource();
     private final Path folder;
-    private final int port;
-    private final Connection connection;
+    private final Postgres server;
+    private Connection connection;
 
     TableSource(Path folder, String... settings) throws IOException, SQLException {
         this.folder = folder;
-        port = Postgres.start(settings)
+        server = Postgres.startServer(settings)
                 .orElseThrow(() -> new IOException("PostgreSQL is not installed. '.ci/run sources' installs it."));
         database.setUrl(url());
         connection = database.getConnection();
@@ -33,7 +33,7 @@ final class TableSource implements Source {
     public Map<String, String> placeholders() {
         return Map.of(
                 "host", Postgres.HOST,
-                "port", Integer.toString(port),
+                "port", Integer.toString(server.port()),
                 "user", database.getUser(),
                 "password", "unchecked",
                 "database", database.getDatabaseName(),
@@ -46,8 +46,20 @@ final class TableSource implements Source {
         execute("insert into orders values (" + item + ")");
     }
 
+    @Override
+    public void stop() throws IOException, SQLException {
+        connection.close();
+        server.stop();
+    }
+
+    @Override
+    public void startAgain() throws IOException, SQLException {
+        server.listen();
+        connection = database.getConnection();
+    }
+
     String url() {
-        return Postgres.url(port);
+        return Postgres.url(server.port());
     }
 
     List<Integer> items() {

@@ -26,14 +26,25 @@ public final class Postgres {
 
     private final Path programs;
     private final Path data;
+    private final int port = FreePorts.next();
+    private final String options;
 
-    private Postgres(Path programs) throws IOException {
+    private Postgres(Path programs, String... settings) throws IOException {
         this.programs = programs;
         this.data = Files.createTempDirectory("redlock-postgres");
+        this.options = Stream.concat(
+                        Stream.of("unix_socket_directories=", "listen_addresses=" + HOST, "port=" + port),
+                        Stream.of(settings))
+                .collect(Collectors.joining(" -c ", "-c ", ""));
     }
 
     /** Starts it with settings such as {@code fsync=off}. Returns its port, or empty if PostgreSQL is not installed. */
     public static Optional<Integer> start(String... settings) throws IOException {
+        return startServer(settings).map(Postgres::port);
+    }
+
+    /** Does the same for a caller that will restart the server. */
+    public static Optional<Postgres> startServer(String... settings) throws IOException {
         File[] ofDebian = new File("/usr/lib/postgresql").listFiles();
         Optional<Path> programs = Stream.concat(
                         Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
@@ -43,33 +54,42 @@ public final class Postgres {
                                 .map(release -> release.toPath().resolve("bin")))
                 .filter(folder -> Files.isExecutable(folder.resolve("initdb")))
                 .findFirst();
-        return programs.isEmpty() ? Optional.empty() : Optional.of(new Postgres(programs.get()).listen(settings));
+        return programs.isEmpty() ? Optional.empty() : Optional.of(new Postgres(programs.get(), settings).create());
     }
 
     public static String url(int port) {
         return "jdbc:postgresql://" + HOST + ":" + port + "/postgres?user=camel";
     }
 
-    private int listen(String... settings) throws IOException {
+    public int port() {
+        return port;
+    }
+
+    private Postgres create() throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::remove));
         if (NEEDS_OTHER_USER) {
             Files.setOwner(
                     data, data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
         }
-        int port = FreePorts.next();
         run("initdb", "--no-sync", "--auth=trust", "--username=camel");
-        String options = Stream.concat(
-                        Stream.of("unix_socket_directories=", "listen_addresses=" + HOST, "port=" + port),
-                        Stream.of(settings))
-                .collect(Collectors.joining(" -c ", "-c ", ""));
+        listen();
+        return this;
+    }
+
+    /** Starts the server on its data and its port, also after a {@link #stop}. */
+    public void listen() throws IOException {
         run("pg_ctl", "--wait", "--log=server.log", "--options=" + options, "start");
-        return port;
+    }
+
+    /** Ends the server as a crash does. */
+    public void stop() throws IOException {
+        run("pg_ctl", "--mode=immediate", "stop");
     }
 
     private void remove() {
         try {
             if (Files.exists(data.resolve("postmaster.pid"))) {
-                run("pg_ctl", "--mode=immediate", "stop");
+                stop();
             }
             deleteData();
         } catch (IOException failure) {
