@@ -59,7 +59,7 @@ final class BootSourcesIT {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("rowsWithoutClientId")
-    void alsoWithThePool(Row row, @TempDir Path folder) throws Exception {
+    void theRouteDoesWhatItsRowSaysWithThePool(Row row, @TempDir Path folder) throws Exception {
         try (Source source = Servers.start(row, folder)) {
             new Rehearsal(new SpringBoot(), row, source, POOL).verify(row + " with the pool");
         }
@@ -68,7 +68,7 @@ final class BootSourcesIT {
     /** Spring Boot then makes a transaction manager that does not include the broker. */
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("jmsRows")
-    void alsoWithADatabase(Row row, @TempDir Path folder) throws Exception {
+    void theRouteDoesWhatItsRowSaysWithADatabase(Row row, @TempDir Path folder) throws Exception {
         try (Source source = Servers.start(row, folder);
                 TableSource table = new TableSource(folder)) {
             Map<String, String> target = Map.of(SpringBoot.DATABASE, table.url(), "table", "orders");

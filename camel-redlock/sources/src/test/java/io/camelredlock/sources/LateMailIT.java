@@ -86,7 +86,7 @@ final class LateMailIT {
     }
 
     @Test
-    void itComesAgainWithoutThePolicyAndDespiteAnIdempotentConsumer() throws Exception {
+    void theLateMailComesAgainWithoutThePolicyAndDespiteAnIdempotentConsumer() throws Exception {
         start(r -> ledRoute(r, "&delete=true")
                 .idempotentConsumer(r.header("Message-ID"), new MemoryIdempotentRepository())
                 .process(this::store));
@@ -109,7 +109,7 @@ final class LateMailIT {
 
     /** That policy stops the consumer only when the mail has finished. */
     @Test
-    void soDoesALateMailUnderAClusteredRoutePolicy() throws Exception {
+    void aLateMailUnderAClusteredRoutePolicyCountsAsDone() throws Exception {
         start(r -> r.from(inbox + "&delete=true")
                 .routePolicy(ClusteredRoutePolicy.forNamespace("orders"), new RedlockLeadershipPolicy())
                 .process(this::store));
@@ -131,7 +131,7 @@ final class LateMailIT {
     }
 
     @Test
-    void soDoesARouteWithAHandlerForEveryException() throws Exception {
+    void aRouteWithAHandlerForEveryExceptionLosesAMail() throws Exception {
         start(
                 r -> {
                     r.onException(Exception.class).handled(true).log("A mail has failed");
@@ -147,7 +147,7 @@ final class LateMailIT {
     }
 
     @Test
-    void soDoesALateHandlerOfBadInput() throws Exception {
+    void aLateHandlerOfBadInputLosesAMail() throws Exception {
         start(r -> {
             r.onException(NumberFormatException.class).handled(true).process(this::store);
             r.from("master:orders:" + inbox + "&delete=true")

@@ -105,7 +105,7 @@ final class CamelBeansIT {
     }
 
     @Test
-    void soItDoesIfTheApplicationAlsoAddsThemByHand() {
+    void camelCallsEachOnceIfTheApplicationAlsoAddsThemByHand() {
         assertThatCamelCallsEachOnce(new ApplicationContextRunner().withUserConfiguration(ByHand.class));
     }
 

@@ -122,7 +122,7 @@ class KeptLocksIT extends OneLockContext {
 
     @Test
     @Tag("slow")
-    void alsoWithJpa() {
+    void aLockOutlastsAfterCommitOfAJpaTransaction() {
         try (EntityManagerFactory hibernate = new PersistenceConfiguration("kept")
                 .property("jakarta.persistence.nonJtaDataSource", database)
                 .property("hibernate.type.json_format_mapper", "jaxb") // The Jackson of the Kafka broker is too old.

@@ -65,7 +65,7 @@ final class SenderMakesWayIT extends SendingRoutes {
     }
 
     @Test
-    void soDoesThatOfAQueuedSenderWhileTheNextQueueEntersTheLock() throws Exception {
+    void theCompletionOfAQueuedSenderGetsTheLockThatTheNextQueueEnters() throws Exception {
         start(r -> {
             r.from(START).to(step, "seda:first");
             r.from("seda:first").to("seda:second", "direct:confirm");
@@ -135,7 +135,7 @@ final class SenderMakesWayIT extends SendingRoutes {
 
     @ParameterizedTest
     @ValueSource(strings = {"step", "use"})
-    void soDoesItsTransaction(String way) throws Exception {
+    void aSendersTransactionKeepsItsShareBesideAFreeLockAndGivesItUpForATakenOne(String way) throws Exception {
         start(r -> {
             r.from(START).to(step, AUDIT);
             addAsking(r, way, other);

@@ -76,14 +76,14 @@ final class SentLockWarningIT extends SendingRoutes {
     }
 
     @Test
-    void aReleaseStepSilencesIt() throws Exception {
+    void aReleaseStepSilencesTheWarning() throws Exception {
         runEachNextStep(route -> route.to(NOTE, release));
 
         assertThat(warnings()).isEmpty();
     }
 
     @Test
-    void alsoIfThatReleaseWaitsForACommit() throws Exception {
+    void aReleaseStepThatWaitsForACommitSilencesTheWarning() throws Exception {
         startWithQueues(r -> r.from(START).to(step, NOTE, release, WORK));
 
         inTransaction(() -> call(START));

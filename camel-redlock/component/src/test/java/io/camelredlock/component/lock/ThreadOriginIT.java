@@ -121,7 +121,7 @@ final class ThreadOriginIT {
     }
 
     @Test
-    void norDoesTheCallerOfABlockOnTheEngineOfAClusterService() throws Exception {
+    void theCallerOfABlockOnTheEngineOfAClusterServiceLeavesNoTrace() throws Exception {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("orders");
         policy.setTimeout(PATIENCE.toMillis());
@@ -135,7 +135,7 @@ final class ThreadOriginIT {
     }
 
     @Test
-    void norDoesARequestThatRestartsTheContext() throws Exception {
+    void aRequestThatRestartsTheContextLeavesNoTrace() throws Exception {
         RouteBuilder.addRoutes(camel, r -> r.from("direct:order").to(LOCK).process(users::answer));
         users.inProduction(camel::start);
         restartInARequest();
@@ -145,7 +145,7 @@ final class ThreadOriginIT {
 
     /** Without plugins, as on Camel 4.14, we meet this context only in the request. */
     @Test
-    void norDoesARequestThatCreatesTheComponent() throws Exception {
+    void aRequestThatCreatesTheComponentLeavesNoTrace() throws Exception {
         boolean loadsPlugins = getClass().getResource("/org/apache/camel/spi/ContextServicePlugin.class") != null;
         RouteBuilder.addRoutes(
                 camel,
@@ -242,7 +242,7 @@ final class ThreadOriginIT {
     }
 
     @Test
-    void soHasTheListenerOfALease() throws Exception {
+    void theListenerOfALeaseHasTheOrigin() throws Exception {
         CompletableFuture<String> seen = new CompletableFuture<>();
         component();
         users.inProduction(camel::start);
@@ -275,7 +275,7 @@ final class ThreadOriginIT {
     }
 
     @Test
-    void butNotFromARequestThatComesBeforeTheStart() throws Exception {
+    void anEngineInheritsNothingFromARequestThatComesBeforeTheStart() throws Exception {
         try (DefaultCamelContext early = newContextWithComponent()) {
             users.as("ann", () -> assertThat(seenOn(routeThreadsOf(early))).isEqualTo(NOTHING));
         }
@@ -411,7 +411,7 @@ final class ThreadOriginIT {
     }
 
     @Test
-    void soMayEachThreadOfAListener() throws Exception {
+    void eachThreadOfAListenerMayReadTheNameOfCamelsThreadFactory() throws Exception {
         CompletableFuture<String> tick = new CompletableFuture<>();
         camel.getExecutorServiceManager()
                 .addThreadFactoryListener((source, factory) -> task -> factory.newThread(() -> {

@@ -56,7 +56,7 @@ final class SetUpWarningsIT extends OperatedMembers {
     Path inbox;
 
     @Test
-    void ofAnAggregatorThatDropsItsGroups() throws Exception {
+    void theStartWarnsOfAnAggregatorThatDropsItsGroups() throws Exception {
         startAsFollower(r -> {
             batches(batches(master(r, "twice", "direct:a"))).stop();
             batches(policy(r, "policy", "direct:b").split(r.body()))
@@ -84,7 +84,7 @@ final class SetUpWarningsIT extends OperatedMembers {
     }
 
     @Test
-    void notOfGroupsThatMayEndWithTheirItemOrPoll() throws Exception {
+    void groupsThatMayEndWithTheirItemOrPollGetNoWarning() throws Exception {
         startAsFollower(r -> {
             batches(master(r, "counted", "direct:a").split(r.body()))
                     .completionSize(r.header("lines"))
@@ -112,7 +112,7 @@ final class SetUpWarningsIT extends OperatedMembers {
     }
 
     @Test
-    void ofQuartzUnderThePolicy() throws Exception {
+    void theStartWarnsOfQuartzUnderThePolicy() throws Exception {
         startAsFollower(r -> {
             policy(r, "daily", "quartz:a" + DAILY).stop();
             policy(r, "cron", "cron:b?schedule=0+0+4+*+*+?").stop();
@@ -132,7 +132,7 @@ final class SetUpWarningsIT extends OperatedMembers {
     }
 
     @Test
-    void ofACalledRouteUnderThePolicy() throws Exception {
+    void theStartWarnsOfACalledRouteUnderThePolicy() throws Exception {
         TestMember a = startAsFollower(r -> {
             policy(r, "first", "timer:a")
                     .to("direct:called", "direct:plain", "direct:other", "direct:late", "direct:master");
@@ -156,7 +156,7 @@ final class SetUpWarningsIT extends OperatedMembers {
     }
 
     @Test
-    void ofACalledRouteUnderTheController() throws Exception {
+    void theStartWarnsOfACalledRouteUnderTheController() throws Exception {
         shop(new ClusteredRouteController());
 
         assertThat(warnedOf(CALLER)).containsExactly("ship");

@@ -127,7 +127,7 @@ final class WithLockIT extends OneShop {
     static class EarlyTransactions {}
 
     @Test
-    void thatHoldsForAnyOrderOfTheTransactionAdvice() {
+    void theLockCoversTheOwnTransactionForAnyOrderOfTheAdvice() {
         try (Shop early = new Shop(nodes, List.of(EarlyTransactions.class), "shop.transactions=false")) {
             assertLockCoversTransaction(early);
         }

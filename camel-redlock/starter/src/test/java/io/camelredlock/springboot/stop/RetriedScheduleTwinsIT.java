@@ -57,7 +57,7 @@ final class RetriedScheduleTwinsIT {
 
     @Test
     @Tag("scenario")
-    void alsoOnThreeNodes() throws Exception {
+    void aRetryDuringTheStopGetsItsLockOnThreeNodes() throws Exception {
         compare(Ending.RETRIED, 3);
     }
 

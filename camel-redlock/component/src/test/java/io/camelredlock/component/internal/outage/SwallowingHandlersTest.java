@@ -59,7 +59,7 @@ final class SwallowingHandlersTest extends WithoutRedis {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("handlers")
-    void alsoInATransaction(String name, Consumer<RouteBuilder> handler) throws Exception {
+    void aHandlerInATransactionIsFoundIfItEndsTheFailure(String name, Consumer<RouteBuilder> handler) throws Exception {
         context.getRegistry()
                 .bind("manager", new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
 
