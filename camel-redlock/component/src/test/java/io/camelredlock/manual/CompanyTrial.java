@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -96,10 +95,9 @@ abstract class CompanyTrial {
     }
 
     void awaitMosquitto(String packet, int times) {
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Files.readAllLines(folder.resolve("mosquitto.log")))
-                        .filteredOn(line -> line.contains(packet))
-                        .hasSize(times));
+        await().untilAsserted(() -> assertThat(Files.readAllLines(folder.resolve("mosquitto.log")))
+                .filteredOn(line -> line.contains(packet))
+                .hasSize(times));
     }
 
     /** All files have one name. */
@@ -109,7 +107,7 @@ abstract class CompanyTrial {
 
     void deliverAndAwait(String item) throws IOException {
         Path file = deliver(item);
-        await().atMost(PATIENCE).until(() -> Files.notExists(file));
+        await().until(() -> Files.notExists(file));
     }
 
     /** Returns the content of each file in the folders that the samples call "rejected". */
@@ -122,7 +120,7 @@ abstract class CompanyTrial {
     }
 
     void awaitStored(String item, Company company) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(item.lines().filter(line -> !stored.contains(line)).count())
                     .as("missing lines")
                     .isZero();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.findings;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,7 +34,7 @@ abstract class CuredMembers extends LeavingLeader {
     }
 
     static void awaitLead(TestMember member) {
-        await("the lead").atMost(PATIENCE).until(() -> member.service.isLeader("orders"));
+        await("the lead").until(() -> member.service.isLeader("orders"));
     }
 
     /** Asserts that a cured member has no finding, and that any other has this one. */
@@ -58,7 +57,7 @@ abstract class CuredMembers extends LeavingLeader {
     void endAmidWork(String how) throws Exception {
         awaitEntry("work begins");
         CompletableFuture<Void> end = beginToEnd(how);
-        await().pollDelay(Duration.ofSeconds(3)).atMost(PATIENCE).until(() -> true);
+        await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
         assertThat(holdsLease()).as("holds the lease").isTrue();
         workMayEnd.countDown();
         end.get();

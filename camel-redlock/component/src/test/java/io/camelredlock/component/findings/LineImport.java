@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.findings;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -83,13 +82,13 @@ abstract class LineImport extends LeavingLeader {
 
     /** Freezes Redis amid the cut line, which goes on at the first condition. Redis returns at the second. */
     void playOutage(Callable<Boolean> letsLineGo, Callable<Boolean> endsOutage) {
-        await("the cut line").atMost(PATIENCE).until(held::isDone);
+        await("the cut line").until(held::isDone);
         nodes.get(0).freeze();
-        await("the end of the cut line").atMost(PATIENCE).until(letsLineGo);
+        await("the end of the cut line").until(letsLineGo);
         workMayEnd.countDown();
-        await("the end of the outage").atMost(PATIENCE).until(endsOutage);
+        await("the end of the outage").until(endsOutage);
         nodes.get(0).thaw();
-        await("the end of the file").atMost(PATIENCE).until(() -> Files.notExists(inbox.resolve("lines")));
+        await("the end of the file").until(() -> Files.notExists(inbox.resolve("lines")));
     }
 
     boolean hasLostLock() {

@@ -131,9 +131,9 @@ abstract class WatchedMembers extends TwoMembers {
         a.view("orders").addEventListener((CamelClusterEventListener.Leadership)
                 (view, leader) -> onDuty.set(view.getLocalMember().isLeader()));
         nodes.forEach(RedisNode::freeze);
-        await("the stop counts as hung").during(TestMember.TTL).atMost(PATIENCE).untilFalse(onDuty);
+        await("the stop counts as hung").during(TestMember.TTL).untilFalse(onDuty);
         nodes.forEach(RedisNode::thaw);
-        await().atMost(PATIENCE).untilTrue(onDuty);
+        await().untilTrue(onDuty);
         return onDuty;
     }
 
@@ -145,7 +145,7 @@ abstract class WatchedMembers extends TwoMembers {
             }
         });
         startPolling(b);
-        await().atMost(PATIENCE).untilFalse(onDuty);
+        await().untilFalse(onDuty);
     }
 
     static RedlockLeadershipPolicy stuckAfter(long millis) {
@@ -161,7 +161,6 @@ abstract class WatchedMembers extends TwoMembers {
     void assertKeepsLease(int seconds) {
         long term = a.peek("orders").fencingToken().orElseThrow();
         await().during(Duration.ofSeconds(seconds))
-                .atMost(PATIENCE)
                 .failFast(() -> viewOfA().getFencingToken() != term)
                 .until(() -> true);
     }

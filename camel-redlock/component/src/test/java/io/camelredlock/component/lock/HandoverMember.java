@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.lock;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.LockContext;
@@ -47,7 +46,7 @@ abstract class HandoverMember {
     }
 
     Exchange awaitFinished() {
-        await().atMost(PATIENCE).until(() -> !finished.isEmpty());
+        await().until(() -> !finished.isEmpty());
         return finished.remove();
     }
 

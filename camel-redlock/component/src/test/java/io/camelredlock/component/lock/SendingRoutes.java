@@ -97,7 +97,7 @@ abstract class SendingRoutes extends OneLockContext {
     }
 
     static void until(Callable<Boolean> event) {
-        await().pollInterval(Duration.ofMillis(2)).atMost(PATIENCE).until(event);
+        await().pollInterval(Duration.ofMillis(2)).until(event);
     }
 
     /** Sends an exchange without a reply, which must succeed. */

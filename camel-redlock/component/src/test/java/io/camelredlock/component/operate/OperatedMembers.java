@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.operate;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -132,7 +131,6 @@ abstract class OperatedMembers {
     /** Repeats requests that Redis has not answered, as an operator would. */
     static ConditionFactory soon() {
         return await().pollInterval(Duration.ofMillis(20))
-                .atMost(PATIENCE)
                 .ignoreExceptionsMatching(failure ->
                         failure instanceof RedlockException || failure.getCause() instanceof RedlockException);
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.parts;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.Journal;
@@ -56,7 +55,7 @@ abstract class OneItem {
     }
 
     List<String> entriesAtEnd() {
-        await().atMost(PATIENCE).until(() -> journal.entries().stream().anyMatch(entry -> entry.startsWith("ended")));
+        await().until(() -> journal.entries().stream().anyMatch(entry -> entry.startsWith("ended")));
         return journal.entries();
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.parts;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -80,7 +79,7 @@ final class Round {
     private void awaitEach(String fault, Condition condition) {
         List<Referee> open = new CopyOnWriteArrayList<>(referees);
         try {
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
+            await().pollInterval(Duration.ofMillis(500)).until(() -> {
                 for (Referee referee : List.copyOf(open)) {
                     if (standstills.containsKey(referee.cell) || condition.holdsFor(referee)) {
                         open.remove(referee);

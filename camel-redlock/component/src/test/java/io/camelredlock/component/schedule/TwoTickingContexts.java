@@ -2,7 +2,6 @@
 package io.camelredlock.component.schedule;
 
 import static io.camelredlock.component.Internals.engineOf;
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockConstants;
@@ -87,6 +86,6 @@ abstract class TwoTickingContexts {
     }
 
     static ConditionFactory soon() {
-        return await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE);
+        return await().pollInterval(Duration.ofMillis(10));
     }
 }

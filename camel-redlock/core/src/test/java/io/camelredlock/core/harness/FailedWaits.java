@@ -5,7 +5,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * {@code .ci/run} repeat the class. The time counts from the start of the test, because a lease that was lost before the wait began
  * lets it fail too. Other failures, such as a referee's, get no such note and are never repeated.
  *
- * <p>JUnit finds this extension by itself, through the root POM's settings. It also gives Awaitility the patience as its default.
+ * <p>JUnit finds this extension by itself, through the root POM's settings.
  */
 public final class FailedWaits implements BeforeAllCallback, BeforeEachCallback, InvocationInterceptor {
 
@@ -29,7 +28,6 @@ public final class FailedWaits implements BeforeAllCallback, BeforeEachCallback,
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Awaitility.setDefaultTimeout(Patience.PATIENCE);
         beforeEach(context);
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.job;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -95,7 +94,7 @@ final class JobMembers implements AutoCloseable {
     }
 
     static ConditionFactory soon() {
-        return await().pollInterval(Duration.ofMillis(20)).atMost(PATIENCE);
+        return await().pollInterval(Duration.ofMillis(20));
     }
 
     static long count(MeterRegistry meters, String timer, String... tags) {

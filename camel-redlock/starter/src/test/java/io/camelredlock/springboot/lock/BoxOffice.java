@@ -165,10 +165,7 @@ final class BoxOffice implements AutoCloseable {
     }
 
     static void until(Callable<Boolean> event) {
-        await().pollInSameThread()
-                .pollInterval(Duration.ofMillis(10))
-                .atMost(PATIENCE)
-                .until(event);
+        await().pollInSameThread().pollInterval(Duration.ofMillis(10)).until(event);
     }
 
     Sales newApplication() {

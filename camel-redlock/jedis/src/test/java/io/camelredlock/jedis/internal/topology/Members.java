@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
@@ -54,7 +53,6 @@ final class Members implements AutoCloseable, Metrics {
 
     static ConditionFactory patiently() {
         return Awaitility.await()
-                .atMost(PATIENCE)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollInterval(Duration.ofMillis(20));
