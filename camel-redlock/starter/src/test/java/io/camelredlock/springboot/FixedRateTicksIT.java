@@ -171,13 +171,14 @@ final class FixedRateTicksIT {
     }
 
     @Test
-    void theLockEndsWhenSpringStopsWaiting() {
+    void theLockIsLeftToExpireWhenSpringStopsWaiting() {
         ConfigurableApplicationContext a = start(Lengthy.class, "member=a", AWAIT + "=true", AWAIT + "-period=200ms");
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> !runs.history.isEmpty());
 
         a.close();
 
-        assertThat(nodes.get(0).get("redlock:lengthy")).isEmpty();
+        assertThat(nodes.get(0).get("redlock:lengthy")).isPresent();
+        await().until(() -> nodes.get(0).get("redlock:lengthy").isEmpty());
         assertThat(runs.history).containsExactly("a begins");
     }
 
