@@ -7,8 +7,11 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The completions that own a lock, the last of which ends it or leaves it to its senders. The claim of a lock step moves to {@code seda:} with its
- * completion. The claim of a policy stays with the exchange of the block. Thread-safe.
+ * Records which completions own a lock. Thread-safe.
+ *
+ * <p>An exchange that enters a lock gets a <i>claim</i> on it, which one of its completions holds. The claim of a lock
+ * step moves to {@code seda:} with its completion. The claim of a policy stays with the exchange that runs the policy's
+ * block. When the last claim ends, the lock ends, or lasts only for the shares of its senders (see {@link LockSender}).
  */
 final class LockOwnership {
 
@@ -19,55 +22,61 @@ final class LockOwnership {
         boolean isOwnedBy(Exchange exchange);
     }
 
-    private @Nullable Claimant ofStep;
-    private boolean isOfLatestEntry;
+    private @Nullable Claimant stepClaimant;
+
+    /** Whether the latest entry has made the step's claim. {@link #beginBlock} then takes that claim back. */
+    private boolean isStepClaimNew;
 
     /**
      * The owners that have entered the lock through a policy, once for each block. In a transaction an owner stays
      * listed after its block, and is not added again.
      */
-    private final List<Claimant> ofBlocks = new ArrayList<>(1);
+    private final List<Claimant> blockClaimants = new ArrayList<>(1);
 
     /** Notes that the lock has been entered. That counts as the entry of a lock step, unless {@link #beginBlock} follows. */
     synchronized void enter(Claimant moving) {
-        isOfLatestEntry = ofStep == null;
-        ofStep = ofStep == null ? moving : ofStep;
+        isStepClaimNew = stepClaimant == null;
+        stepClaimant = stepClaimant == null ? moving : stepClaimant;
     }
 
+    /** Turns the latest entry into the claim of a policy's block. */
     synchronized void beginBlock(Claimant staying) {
-        ofStep = isOfLatestEntry ? null : ofStep;
-        isOfLatestEntry = false;
-        ofBlocks.add(staying);
+        stepClaimant = isStepClaimNew ? null : stepClaimant;
+        isStepClaimNew = false;
+        blockClaimants.add(staying);
     }
 
-    /** Leaves the claim of a block that has ended to the end of its exchange, or drops it. */
+    /**
+     * Drops the claim of a block that has ended. If {@code lasts} is set, one claim stays until the end of the
+     * exchange.
+     */
     synchronized void endBlock(Claimant staying, boolean lasts) {
-        if (!lasts || ofBlocks.indexOf(staying) != ofBlocks.lastIndexOf(staying)) {
-            ofBlocks.remove(staying);
+        if (!lasts || blockClaimants.indexOf(staying) != blockClaimants.lastIndexOf(staying)) {
+            blockClaimants.remove(staying);
         }
     }
 
     /** Drops the claims of the completion, and returns whether they were the last ones. */
     synchronized boolean end(Claimant ended) {
-        boolean had = ofBlocks.removeIf(ended::equals) || ended.equals(ofStep);
-        ofStep = ended.equals(ofStep) ? null : ofStep;
+        boolean had = blockClaimants.removeIf(ended::equals) || ended.equals(stepClaimant);
+        stepClaimant = ended.equals(stepClaimant) ? null : stepClaimant;
         return had && isEmpty();
     }
 
     synchronized boolean isEmpty() {
-        return ofStep == null && ofBlocks.isEmpty();
+        return stepClaimant == null && blockClaimants.isEmpty();
     }
 
     synchronized boolean movesWith(Claimant moving) {
-        return moving.equals(ofStep);
+        return moving.equals(stepClaimant);
     }
 
     synchronized boolean isInBlock() {
-        return !ofBlocks.isEmpty();
+        return !blockClaimants.isEmpty();
     }
 
     synchronized int blocks() {
-        return ofBlocks.size();
+        return blockClaimants.size();
     }
 
     boolean isOwnedBy(Exchange exchange) {
@@ -75,9 +84,9 @@ final class LockOwnership {
     }
 
     private synchronized List<Claimant> all() {
-        List<Claimant> all = new ArrayList<>(ofBlocks);
-        if (ofStep != null) {
-            all.add(ofStep);
+        List<Claimant> all = new ArrayList<>(blockClaimants);
+        if (stepClaimant != null) {
+            all.add(stepClaimant);
         }
         return all;
     }

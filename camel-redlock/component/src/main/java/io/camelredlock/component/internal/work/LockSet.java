@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of one exchange, in the order of their acquisition. The parts of a shared split collect thousands here, so
- * nothing that a step asks takes longer as the set grows. Thread-safe.
+ * The locks of one exchange, in the order of their acquisition. The parts of a split with {@code shareUnitOfWork}
+ * collect thousands here, so nothing that a step asks may take longer as the set grows. Thread-safe.
  */
 final class LockSet {
 
@@ -102,7 +102,10 @@ final class LockSet {
         return open.isEmpty() ? select(index -> index.byAge.values(), lock -> !lock.isEnded()) : open;
     }
 
-    /** Avoids streams, because this runs before every step. */
+    /**
+     * Returns the wanted locks among the recent ones, and among the older ones that {@code ofOlder} looks up. It avoids
+     * streams, because it runs before every step.
+     */
     private synchronized List<ExchangeLock> select(
             Function<Index, Collection<ExchangeLock>> ofOlder, Predicate<ExchangeLock> wanted) {
         if (older == null && recent.size() == 1) {
@@ -122,7 +125,7 @@ final class LockSet {
         return selected;
     }
 
-    /** Finds locks by name, lease or entry. Only {@link #reported} may be used without the monitor of the set. */
+    /** Finds locks by name, lease or entry. Only {@link #suspected} may be used without the monitor of the set. */
     private static final class Index {
 
         private record Place(long age, List<Object> keys) {}
@@ -131,7 +134,7 @@ final class LockSet {
         private final Map<ExchangeLock, Place> places = new HashMap<>();
         private final Map<Object, Set<ExchangeLock>> byKey = new HashMap<>();
         private final Set<ExchangeLock> listening = new HashSet<>();
-        private final Set<ExchangeLock> reported = ConcurrentHashMap.newKeySet();
+        private final Set<ExchangeLock> suspected = ConcurrentHashMap.newKeySet();
         private final LongSupplier clock;
         private long added;
 
@@ -155,7 +158,7 @@ final class LockSet {
             places.put(lock, new Place(++added, keys));
             byAge.put(added, lock);
             if (listening.add(lock)) {
-                lock.lease().addListener((lease, loss) -> reported.add(lock));
+                lock.lease().addListener((lease, loss) -> suspected.add(lock));
             }
             noteDeadline(lock, clock.getAsLong());
         }
@@ -188,7 +191,7 @@ final class LockSet {
                 safeUntil = now + TimeUnit.DAYS.toNanos(1);
                 byAge.values().forEach(lock -> noteDeadline(lock, now));
             }
-            return reported.stream()
+            return suspected.stream()
                     .filter(lock -> lock.rules().onLost() == OnLost.fail && lock.isLost())
                     .limit(RECENT)
                     .toList();
@@ -199,7 +202,7 @@ final class LockSet {
             if (left > 0) {
                 safeUntil = now + Math.min(left, safeUntil - now);
             } else if (!lock.isEnded()) {
-                reported.add(lock);
+                suspected.add(lock);
             }
         }
     }

@@ -21,8 +21,8 @@ public final class ReentryCount {
     }
 
     /**
-     * Removes the latest matching entry. An exchange that was passed the lock has none, and removes that of the
-     * acquirer.
+     * Removes the latest matching entry. An exchange that has got the lock from another one has no entry of its own,
+     * and removes the acquirer's.
      *
      * @return whether no entry is left
      */
@@ -34,7 +34,8 @@ public final class ReentryCount {
     }
 
     /**
-     * Removes the latest entry of the exchange, whatever its route. Parallel parts with a shared unit of work see each other's route.
+     * Removes the latest entry of the exchange at the end of a block. It ignores the route, because parallel parts with
+     * a shared unit of work see each other's route.
      *
      * @return whether no entry is left
      */

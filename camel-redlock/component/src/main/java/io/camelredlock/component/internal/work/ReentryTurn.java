@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The request of a step or of Java code to re-enter a held lock, and then the time for which it works under that lock.
- * {@link ReentryTurns} decides on it. Thread-safe.
+ * The one who asks is the <i>entrant</i>, and {@link ReentryTurns} decides when it may enter. Thread-safe.
  */
 public final class ReentryTurn {
 
@@ -22,12 +22,15 @@ public final class ReentryTurn {
 
     final ExchangeLineage entrant;
 
-    /** The entrant's unit of work. The turn holds it, so that the collector cannot change an answer. */
+    /**
+     * The entrant's unit of work. This is a strong reference, so that the garbage collector cannot change a decision.
+     */
     final @Nullable UnitOfWork unit;
 
     /** Whether Java code asks, whose turn belongs to its thread. */
     final boolean isCall;
 
+    /** Runs if one of the {@link #awaiting} steps stops waiting for the entrant. */
     final Runnable desertion = () -> deserted.complete(null);
 
     /** The turn in which a step works: this one, or an earlier one of its exchange. Null if it works as the holder. */
@@ -40,13 +43,19 @@ public final class ReentryTurn {
     /** The steps in which the holder of the lock waits for the exchange that asks. */
     List<StepInProgress> awaiting = List.of();
 
-    /** Whether this turn may be waiting for an entrant in the queue. Nobody else can enter before this turn ends. */
+    /**
+     * Whether this turn's entrant may be waiting for another entrant that is still in the queue. Only such a one can
+     * enter before this turn ends.
+     */
     boolean awaitsWaiter;
 
     /** When this turn opened, or when a turn directly within it last ended. */
     long advancedNanos;
 
-    /** When the timeout of the wait began: at the request, and again at each advance that the waiter has seen. */
+    /**
+     * When the timeout of the wait began: at the request, and again whenever the waiter sees that a turn ahead has
+     * ended.
+     */
     long waitsSinceNanos;
 
     ReentryTurn(ExchangeLineage entrant, boolean isCall) {

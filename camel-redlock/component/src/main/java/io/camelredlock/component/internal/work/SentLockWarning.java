@@ -31,7 +31,7 @@ final class SentLockWarning extends SynchronizationAdapter {
         }
     }
 
-    /** Call this before the share ends because the exchange asks for its lock. */
+    /** Warns of an exchange that asks again for the lock that it has sent. Call this before its share ends. */
     static void atRequest(Exchange asking, SenderShare share) {
         if (applies(share, asking.getExchangeId(), asking)) {
             warn(share, "asks for it again, so another holder can come between");
@@ -46,7 +46,10 @@ final class SentLockWarning extends SynchronizationAdapter {
         }
     }
 
-    /** Rounds, parts and handlers begin work of their own, so only the main path of the exchange that took the lock counts. */
+    /**
+     * Whether the exchange has taken the lock, may still rely on it, and is on its main path. The rounds of a loop,
+     * parts and handlers do not count, because they begin work of their own.
+     */
     private static boolean applies(SenderShare share, String actorId, Exchange actorOrCopy) {
         return share.mayBeReliedOn()
                 && share.lock().site().exchangeId().equals(actorId)

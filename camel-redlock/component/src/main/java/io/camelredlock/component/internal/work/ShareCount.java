@@ -4,7 +4,10 @@ package io.camelredlock.component.internal.work;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Counts the exchanges that have handed one lock on and still have a share in it. Thread-safe. */
+/**
+ * Counts the exchanges that have sent one lock to a queue, and still put off its release with a {@link SenderShare}. It
+ * also notes how those shares ended, so that the log warns only of what is unexpected. Thread-safe.
+ */
 final class ShareCount {
 
     private final List<String> releasers = new ArrayList<>();
@@ -17,7 +20,7 @@ final class ShareCount {
         open++;
     }
 
-    /** Returns whether nobody needs the lock any more. */
+    /** Counts a share as ended, and returns whether nobody needs the lock any more. */
     synchronized boolean remove() {
         return --open == 0 && hasOutlastedOwners;
     }
@@ -53,7 +56,10 @@ final class ShareCount {
         isOfEarlierRound = true;
     }
 
-    /** Whether it is no news that steps run after the end of the lock. */
+    /**
+     * Whether steps that run after the end of the lock need no warning: the end is explained, or a later round has its
+     * own lock.
+     */
     boolean isLeftBehind() {
         return isEndExplained || isOfEarlierRound;
     }

@@ -44,7 +44,7 @@ public final class WorkEnd {
         ROLLED_BACK
     }
 
-    /** Gets no exchange, because Camel may have reused a pooled one by then. */
+    /** Hears how the work has ended. It gets no exchange, because Camel may have reused a pooled one by then. */
     @FunctionalInterface
     public interface Listener {
         void ended(Outcome outcome, @Nullable Throwable failure);
@@ -82,7 +82,10 @@ public final class WorkEnd {
 
     private final String exchangeId;
     private final Listener listener;
+
+    /** Whether the work is confined to a block of steps. */
     private final boolean confined;
+
     private final Follower follower = new Follower();
 
     @GuardedBy("this")
@@ -207,7 +210,8 @@ public final class WorkEnd {
     }
 
     /**
-     * A failure counts even if an error handler has dealt with it, unless the handler let the route continue.
+     * Returns the outcome that the exchange shows now. A failure counts even if an error handler has dealt with it,
+     * unless the handler let the route continue.
      *
      * @param hadCaught whether {@link #hasCaught} was true before the work began, as it is in a retry
      */
@@ -342,8 +346,8 @@ public final class WorkEnd {
     }
 
     /**
-     * Reports that one of the exchanges which carry the work has ended. It stays with its exchange when Camel moves the
-     * other completions.
+     * Reports that one of the exchanges which carry the work has ended, and with it that exchange's <i>leg</i> of the
+     * work. It stays with its exchange when Camel moves the other completions.
      */
     private final class LegEnd extends OrderedCompletion {
 
@@ -394,8 +398,8 @@ public final class WorkEnd {
         }
 
         /**
-         * Runs before the completions that end the work. It collects those of all parts, so that the first can end them
-         * in one batch.
+         * Runs before the completions that end the work. It collects the legs of all parts that end with this exchange,
+         * so that the first of those completions can end them in one batch.
          */
         @Override
         public void onDone(Exchange exchange) {

@@ -42,7 +42,7 @@ final class WorkEndStateMachine {
         }
     }
 
-    /** The share of one exchange in the work. */
+    /** The stretch of the work that one exchange carries. */
     static final class Leg {
 
         private final @Nullable Leg from;
@@ -63,14 +63,14 @@ final class WorkEndStateMachine {
     private State state;
     private Verdict verdict = Verdict.DONE;
 
-    /** The share of the work in the exchange that has the completions now. */
+    /** The leg of the exchange that has the completions now. */
     private Leg last = first;
 
     /** Set while the work waits for a transaction. */
     private @Nullable Thread transactionThread;
 
-    /** A transaction has rolled back, but the exchange goes on and may retry. */
-    private boolean undone;
+    /** Set if a transaction has rolled back, while the exchange goes on and may retry. */
+    private boolean isRolledBack;
 
     WorkEndStateMachine(boolean confined) {
         this.confined = confined;
@@ -86,7 +86,7 @@ final class WorkEndStateMachine {
             return Optional.empty();
         }
         state = State.ENDED;
-        return Optional.of(verdict.isDone() && undone ? new Verdict(WorkEnd.Outcome.ROLLED_BACK, null) : verdict);
+        return Optional.of(verdict.isDone() && isRolledBack ? new Verdict(WorkEnd.Outcome.ROLLED_BACK, null) : verdict);
     }
 
     State state() {
@@ -102,7 +102,7 @@ final class WorkEndStateMachine {
     }
 
     boolean hasFailed() {
-        return state != State.IN_BLOCK && (!verdict.isDone() || (undone && confined));
+        return state != State.IN_BLOCK && (!verdict.isDone() || (isRolledBack && confined));
     }
 
     boolean hasThrown() {
@@ -124,26 +124,29 @@ final class WorkEndStateMachine {
 
     /** Forgets a rollback, and returns whether there was one. */
     boolean beginAgain() {
-        boolean wasUndone = undone;
-        undone = false;
+        boolean wasUndone = isRolledBack;
+        isRolledBack = false;
         return wasUndone;
     }
 
-    /** A commit or a rollback makes the fate of a block certain, so the rest of its exchange no longer counts. */
+    /**
+     * Records the end of the transaction. A commit or a rollback makes the fate of a block certain, so the rest of its
+     * exchange no longer counts.
+     */
     void transactionEnded(WatchedTransaction.Result result) {
         if (transactionThread == null) {
             return;
         }
         transactionThread = null;
-        undone |= result == WatchedTransaction.Result.ROLLED_BACK;
+        isRolledBack |= result == WatchedTransaction.Result.ROLLED_BACK;
         if (confined && result != WatchedTransaction.Result.PASSED) {
             running.remove(first);
         }
     }
 
-    /** A transaction that began after the work has rolled back without failing the exchange. */
+    /** Records that a transaction which began after the work has rolled back without failing the exchange. */
     void rolledBackSilently() {
-        undone = true;
+        isRolledBack = true;
         if (confined && state != State.IN_BLOCK) {
             running.remove(first);
         }
@@ -177,7 +180,7 @@ final class WorkEndStateMachine {
             transactionThread = null;
             record(shown);
         }
-        if (isLastEvent || ((undone || !shown.isDone()) && !(failureIsFinal && hasThrown()))) {
+        if (isLastEvent || ((isRolledBack || !shown.isDone()) && !(failureIsFinal && hasThrown()))) {
             end(first, shown);
         }
     }
@@ -231,7 +234,7 @@ final class WorkEndStateMachine {
         running.remove(leg);
         record(shown);
         if (!shown.isDone()) {
-            // No step has confirmed this hand-over, so it went to a dead letter queue, which may have refused it.
+            // Drop a hand-over that no step has confirmed: it went to a dead letter queue, which may have refused it.
             running.removeIf(next -> leg.equals(next.from) && next.sender != null);
         }
     }
