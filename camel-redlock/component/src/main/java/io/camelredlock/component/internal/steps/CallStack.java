@@ -14,13 +14,19 @@ final class CallStack {
 
     private CallStack() {}
 
-    /** Loads the classes of a walk. One whose initializer met a full stack or heap would stay unusable in the whole JVM. */
+    /**
+     * Loads the classes that a walk needs, before there is an Error. A class whose initializer met a full stack or heap
+     * would stay unusable in the whole JVM.
+     */
     static void preload() {
         hasProducerTemplate();
         hasApplicationCaller();
     }
 
-    /** Also true on the thread of an asynchronous send, whose Error must not fail a sender that does not wait for it. */
+    /**
+     * Whether a ProducerTemplate is on the stack. That is also true on the thread of an asynchronous send, whose Error
+     * must not fail a sender that does not wait for it.
+     */
     static boolean hasProducerTemplate() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith("ProducerTemplate")));
