@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Tries a lock or permit once, and runs an action before it waits for it. Never blocks. */
+/**
+ * Tries once to acquire a lock or permit. If that fails, it runs an action and then waits for the lock. So the caller
+ * gives up what could deadlock only if it really has to wait. Never blocks.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // Each outcome ends up in the result.
 final class AttemptBeforeWait {
 
@@ -20,9 +23,9 @@ final class AttemptBeforeWait {
         this.engine = engine;
     }
 
-    /** Cancel the result to stop waiting. */
+    /** Begins the acquisition. Cancel the result to stop waiting. */
     CompletableFuture<Optional<Lease>> acquire(LeaseRequest request, Runnable beforeWait) {
-        // The single attempt still serves a takeover wait, which cannot deadlock.
+        // The single attempt still sits out a takeover wait, which cannot deadlock.
         ask(request.retryCount(0)).whenComplete((lease, failure) -> {
             if (failure == null ? lease.isPresent() : failure instanceof CancellationException) {
                 deliver(lease, failure);

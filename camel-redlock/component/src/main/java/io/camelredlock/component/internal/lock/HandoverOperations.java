@@ -64,7 +64,10 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
                 wait::cancel);
     }
 
-    /** Somebody awaits the reply to an InOut exchange, so it waits only if the step says for how long. */
+    /**
+     * Returns how long the hand-over waits for nodes that do not answer. Somebody awaits the reply to an InOut
+     * exchange, so that waits only if the step says for how long.
+     */
     private Duration waitForRedis(LockStepParameters call, Exchange exchange) {
         boolean isAwaited = exchange.getPattern() == ExchangePattern.InOut;
         return Objects.requireNonNullElse(
@@ -88,7 +91,10 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
                 adoption::giveUp);
     }
 
-    /** Refuses a step that could not hold the lease, before it uses the string up. */
+    /**
+     * Returns the step's request. It refuses a step that could not hold the lease, before that step uses up the
+     * hand-over string.
+     */
     LeaseRequest checkedRequest(LockStepParameters call, Exchange exchange) {
         LeaseRequest request = call.request(locks.redlock(), settings);
         locks.redlock().check(request);
@@ -115,7 +121,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
     }
 
     /**
-     * Sends the string of the message to the nodes.
+     * Begins to adopt the lease whose hand-over string the message carries.
      *
      * @param forAdmission how long to wait until a roll call has admitted this member
      * @throws HandoverRefusedException if the string is missing, damaged, foreign or of another lock

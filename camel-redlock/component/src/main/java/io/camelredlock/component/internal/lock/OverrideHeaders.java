@@ -21,7 +21,10 @@ record OverrideHeaders(
         @Nullable Object extendBy,
         @Nullable Object handoverTtl) {
 
-    /** Removes all of them first, so that none affects a later step if this one fails. */
+    /**
+     * Removes the headers from the message and returns them. All go before any is parsed, so that none affects a later
+     * step if this one fails.
+     */
     static OverrideHeaders takeFrom(Message message) {
         return new OverrideHeaders(
                 message.removeHeader(RedlockConstants.OVERRIDE_OPERATION),
