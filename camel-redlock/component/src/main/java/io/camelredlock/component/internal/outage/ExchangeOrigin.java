@@ -6,7 +6,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The state that an exchange shares with all the parts for which it waits. Thread-safe. */
+/**
+ * The state that an exchange shares with all the parts for which it waits: when it began, and how long it has been held
+ * back in outages. The <i>origin</i> is the consumer's own exchange, or a copy for which nobody waits.
+ * {@link OriginTracer} finds it. Thread-safe.
+ */
 final class ExchangeOrigin {
 
     final String exchangeId;

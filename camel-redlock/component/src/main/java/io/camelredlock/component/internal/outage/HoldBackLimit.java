@@ -21,7 +21,10 @@ record HoldBackLimit(Duration time, String cause) {
         return within(timeout, "the time-out of its transaction");
     }
 
-    /** Subtracts the time since the start. {@link #HOUR} means that there is no time-out, so it stays. */
+    /**
+     * Subtracts the time since the start of the time-out. {@link #HOUR} stays as it is, because it means that there is
+     * no time-out.
+     */
     HoldBackLimit runningSince(TimeoutStart start) {
         return equals(HOUR) ? this : minus(start.age());
     }

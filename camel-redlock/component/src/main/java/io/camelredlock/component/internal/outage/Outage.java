@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 record Outage(String reason, Duration takeoverWait, List<Vote> votes) {
 
-    /** The takeover waits that do not count as an outage. They may never pass, so each acquisition has to sit out its own. */
-    private static final Set<TakeoverCause> STANDING =
+    /**
+     * The causes of a takeover wait that do not count as an outage. They may never pass, so each acquisition has to sit
+     * out a wait of its own.
+     */
+    private static final Set<TakeoverCause> LASTING_CAUSES =
             Set.of(TakeoverCause.STRICT, TakeoverCause.UNCHECKED_SERVER, TakeoverCause.EVICTION);
 
     /** Returns the outage that the engine knows of now, if any. It sends nothing. */
@@ -33,10 +36,11 @@ record Outage(String reason, Duration takeoverWait, List<Vote> votes) {
                     new Outage("Too few nodes can be used: " + redlock.nodeConditions(), Duration.ZERO, List.of()));
         }
         return redlock.takeoverDelay()
-                .filter(due -> due.everyLock() && !STANDING.contains(due.cause()))
+                .filter(due -> due.everyLock() && !LASTING_CAUSES.contains(due.cause()))
                 .map(due -> new Outage(due.message(), due.remaining(), List.of()));
     }
 
+    /** Returns the outage that has caused the failure of an acquisition, if any. */
     static Optional<Outage> behind(@Nullable Throwable failure) {
         if (failure instanceof CompletionException) {
             return behind(failure.getCause());
@@ -58,7 +62,10 @@ record Outage(String reason, Duration takeoverWait, List<Vote> votes) {
         return votes.stream().anyMatch(vote -> vote.kind() == kind);
     }
 
-    /** The exception that the engine would throw, so that a route needs no further handler. */
+    /**
+     * Returns the exception for an exchange that gives up. It is of the type that the engine would throw, so that a
+     * route needs no further handler.
+     */
     RedlockException failure(String sentence) {
         String message = SafeText.line(sentence) + " " + reason;
         return takeoverWait.isZero()

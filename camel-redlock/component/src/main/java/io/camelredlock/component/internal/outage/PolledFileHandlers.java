@@ -17,7 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds a handler that takes the good file which a job or a clustered timer has polled. Camel then deletes or moves that file. */
+/**
+ * Finds an error handler that would lose a good file, in a job or a clustered route that fetches the file in a
+ * pollEnrich or poll step. If the lease or the leadership ends and the handler takes that failure, Camel deletes or
+ * moves the file without its work.
+ */
 final class PolledFileHandlers {
 
     private static final Pattern CONSUMED = Pattern.compile("(?i)(file|ftps?|sftp|smb):(?!.*[?&]noop=true).*");
@@ -59,8 +63,9 @@ final class PolledFileHandlers {
     }
 
     /**
-     * Camel stops only the clustered route, whose steps then reject the exchange. The route's handlers get that rejection only from
-     * a part, and a doCatch can hide it only outside a part.
+     * Whether the handlers of the owner, a route or a doTry, get the rejection with which stopped steps fail an
+     * exchange that has the file. Camel stops only the clustered route, not those that it calls. That route's handlers
+     * get the rejection only from a part, and a doCatch can hide it only outside a part.
      */
     private static boolean getsRejection(OutlineStep owner, OutlineStep root, Set<OutlineStep> withFile) {
         Predicate<OutlineStep> hasParts = step -> step.is("split", "multicast");

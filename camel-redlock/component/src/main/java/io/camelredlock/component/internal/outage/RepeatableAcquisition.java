@@ -24,7 +24,10 @@ public record RepeatableAcquisition(
         Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine,
         Executor threads) {
 
-    /** Calls back once, also after a withdrawal, because the lease may have arrived by then. */
+    /**
+     * Sends the request with this timeout. It calls back exactly once, even after a withdrawal, because the lease may
+     * have arrived by then.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback gets the failure
     void ask(
             Duration timeout, CompletionStage<?> withdrawn, BiConsumer<Optional<Lease>, @Nullable Throwable> callback) {
