@@ -8,15 +8,15 @@ import org.apache.camel.Route;
 import org.apache.camel.support.DefaultConsumer;
 
 /**
- * Parts a consumer from the steps of its route. A consumer stops those steps, and with them each repository, bean and error handler
- * that they share with other routes. No API lists those. So the consumer gets a processor that is no service, and Camel stops the
- * steps with the route.
+ * Detaches a consumer from the steps of its route, so that it can stop without them. A consumer normally stops those
+ * steps, and with them each repository, bean and error handler that they share with other routes. No API lists those.
+ * So the consumer gets a processor that is no service, and Camel stops the steps with the route.
  */
 final class ConsumerSteps {
 
     private ConsumerSteps() {}
 
-    /** Returns false if a stop of the consumer may still stop the steps. */
+    /** Detaches the consumer. Returns false if it cannot, so that a stop of the consumer may still stop the steps. */
     @SuppressWarnings("UnnecessaryMethodReference") // it hides that the steps are a service
     static boolean detach(Route route, Consumer consumer) {
         Processor steps = route.getProcessor();

@@ -3,7 +3,9 @@ package io.camelredlock.component.internal.drain;
 
 import java.time.Duration;
 
-/** Everything that a {@link LeadershipDrain} asks of the election and of Camel. No method blocks. */
+/**
+ * Everything that a {@link LeadershipDrain} asks of the election and of Camel. No method but {@link #review} blocks.
+ */
 public interface DrainPort {
 
     String namespace();
@@ -19,7 +21,7 @@ public interface DrainPort {
         return reason.text;
     }
 
-    /** Lets the election correct a reading, so that the drain gives up on stuck work. This method alone may block. */
+    /** Lets the election correct a reading of the work, so that the drain gives up on work that is stuck. May block. */
     default RouteWorkSnapshot review(RouteWorkSnapshot reading) {
         return reading;
     }

@@ -34,8 +34,8 @@ final class RouteWorkProbe {
     private final CamelContext context;
     private final InflightRepository inflight;
     private final String id;
-    private final boolean master;
-    private final @Nullable RouteInputGate finishing;
+    private final boolean isMaster;
+    private final @Nullable RouteInputGate gate;
     private final Input input;
     private volatile @Nullable StatefulService consumer;
     private volatile boolean wasBusy;
@@ -45,8 +45,8 @@ final class RouteWorkProbe {
         this.context = route.getCamelContext();
         this.inflight = context.getInflightRepository();
         this.id = route.getRouteId();
-        this.master = RouteNamespaces.isMaster(route);
-        this.finishing =
+        this.isMaster = RouteNamespaces.isMaster(route);
+        this.gate =
                 MasterRouteShutdown.of(route).map(MasterRouteShutdown::input).orElse(null);
         this.input = input;
         // Keep the consumer now. Camel may remove the route before the first reading, and it would then appear to have
@@ -80,7 +80,7 @@ final class RouteWorkProbe {
     }
 
     boolean isCostlyToRead() {
-        return finishing != null && finishing.hasAggregator();
+        return gate != null && gate.hasAggregator();
     }
 
     RouteWorkSnapshot read() {
@@ -113,8 +113,8 @@ final class RouteWorkProbe {
     }
 
     private int pending() {
-        if (finishing != null) {
-            return finishing.unfinished();
+        if (gate != null) {
+            return gate.unfinished();
         }
         return consumer instanceof ShutdownAware aware ? aware.getPendingExchangesSize() : 0;
     }
@@ -124,9 +124,9 @@ final class RouteWorkProbe {
             return false;
         }
         if (input == Input.STOPPED) {
-            return finishing == null || !finishing.isClosed();
+            return gate == null || !gate.isClosed();
         }
-        return !master || !(consumer.isStarted() || consumer.isSuspended());
+        return !isMaster || !(consumer.isStarted() || consumer.isSuspended());
     }
 
     private boolean isStopped() {

@@ -30,8 +30,9 @@ public record RouteWorkSnapshot(Activity activity, List<String> waitsFor) {
     private static final int MOST_NAMED = 5;
 
     /**
-     * Watches some routes of a namespace while an exchange hangs in another. A probe that has seen work in a stopped route takes
-     * every exchange of the context for that work, so it is kept only for a route that Camel has removed. A reading may block.
+     * Returns a source of readings for some routes of a namespace, while an exchange hangs in another route. Each
+     * reading takes new probes, because a probe that has seen work in a stopped route takes every exchange of the
+     * context for that work. Only a route that Camel has removed keeps its probe. A reading may block.
      */
     public static Supplier<RouteWorkSnapshot> watch(List<Route> routes) {
         Map<Route, RouteWorkProbe> probes = new ConcurrentHashMap<>();

@@ -27,7 +27,10 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
     private final Map<Route, List<String>> namespaces = new LinkedHashMap<>();
     private final Map<String, Set<Route>> routes = new HashMap<>();
 
-    /** The results of {@link #under} since the routes last changed. The watches of a leader ask several times a second. */
+    /**
+     * Caches the results of {@link #under} until the routes change, because the watches of a leader ask several times a
+     * second.
+     */
     private Map<String, List<Route>> answers = new HashMap<>();
 
     /**

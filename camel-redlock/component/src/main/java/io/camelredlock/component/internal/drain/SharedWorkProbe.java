@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes for which the drains of all namespaces wait while the context stops. The drains share each reading, so that a
- * round of their polls reads each route once. Thread-safe.
+ * Reads the work of the routes for which the drains of all namespaces wait while the context stops. The drains share
+ * each reading, so that a round of their polls reads each route once. Thread-safe.
  */
 final class SharedWorkProbe {
 
