@@ -4,7 +4,7 @@ package io.camelredlock.component.internal.leader;
 import io.camelredlock.component.internal.balance.BalancerCommand;
 
 /**
- * Everything that decides the state of a namespace.
+ * Everything that decides the {@link ElectionState} of a namespace.
  *
  * @param inUse whether the view is started
  * @param enabled false while the namespace is disabled or paused, or the member has resigned from it
@@ -53,8 +53,9 @@ record ElectionConditions(
     }
 
     /**
-     * A member begins to compete only in a started context. A {@code master:} route that gained earlier would never work,
-     * because Camel has already called the startup listeners that trigger its consumer.
+     * Whether the member may compete or go on leading. It begins to compete only in a started context. A
+     * {@code master:} route that gained earlier would never work, because Camel has already called the startup
+     * listeners that trigger its consumer.
      */
     private boolean mayCompete(ElectionState present) {
         return inUse

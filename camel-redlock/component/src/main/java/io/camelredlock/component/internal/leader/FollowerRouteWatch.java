@@ -36,7 +36,10 @@ final class FollowerRouteWatch {
         this.elections = elections;
     }
 
-    /** The timer thread only triggers the check, because that asks the application's route controller. */
+    /**
+     * Starts the periodic check. The timer thread only triggers it, because it asks the application's route controller,
+     * which may block.
+     */
     void start(CamelEngine engine) {
         CoalescingTask checks = new CoalescingTask(ACTION, this::warn);
         engine.repeat(PERIOD, ACTION, () -> {
@@ -74,12 +77,18 @@ final class FollowerRouteWatch {
         return member.routes().under(election.namespace()).stream().filter(RouteNamespaces::standsByUnderPolicy);
     }
 
-    /** Asks about the route first and last, because the policy may start or stop it between two of these questions. */
+    /**
+     * Returns the routes of the namespace that consume although this member follows. It checks each route before and
+     * after the election, because the policy may start or stop the route in between.
+     */
     Stream<Route> running(NamespaceElection election) {
         return standingBy(election).filter(route -> consumes(route) && isSettledFollower(election) && consumes(route));
     }
 
-    /** The policy of a former leader stops its routes one after the other, in its listener. */
+    /**
+     * Whether this member follows, and its listeners have returned. The policy of a former leader stops its routes one
+     * after the other in its listener, so they may run until then.
+     */
     private boolean isSettledFollower(NamespaceElection election) {
         return !member.isLeaving()
                 && election.fencingToken().isEmpty()

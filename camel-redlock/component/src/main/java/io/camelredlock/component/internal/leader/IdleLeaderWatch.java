@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after leaders whose routes do not work. It retries failed {@code master:} consumers, restarts deaf ones, and
- * resigns when no route has worked for too long. The timer thread only triggers the checks, because they ask the application's consumers.
+ * Looks after leaders whose routes do not work. It retries failed {@code master:} consumers, restarts those that have
+ * stopped receiving ({@link DeafConsumerRestart}), and resigns when no route has worked for too long. The timer thread
+ * only triggers the checks, because they ask the application's consumers.
  */
 public final class IdleLeaderWatch {
 

@@ -15,8 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets the routes from {@code redlock:} of one namespace hear {@code lost} at a stop, when its {@code master:} routes have finished
- * their work. They may close what that work needs. They hear it after one ttl at the latest, because they may also be what ends that work.
+ * Delays the event {@code lost} at a stop, for the routes that consume the events of one namespace from
+ * {@code redlock:}. They hear it when the namespace's {@code master:} routes have finished their work, because they may
+ * close what that work needs. They hear it after one ttl at the latest, because they may also be what ends that work.
  *
  * <p>The stopping thread keeps the time, and a probe thread looks at the work, because a look may block.
  */
@@ -31,7 +32,7 @@ final class LossAfterWork {
     private final long endNanos;
     private final CoalescingTask look =
             new CoalescingTask("check whether the master: routes have finished", this::look);
-    private final AtomicInteger agreeing = new AtomicInteger();
+    private final AtomicInteger agreeingPolls = new AtomicInteger();
     private volatile long nextLookNanos;
 
     private LossAfterWork(NamespaceElection election, LocalMember member) {
@@ -69,7 +70,7 @@ final class LossAfterWork {
     }
 
     private boolean isDue() {
-        return agreeing.get() >= LeadershipDrain.AGREEING_POLLS
+        return agreeingPolls.get() >= LeadershipDrain.AGREEING_POLLS
                 || nanos() - endNanos >= 0
                 || election.fencingToken().isEmpty()
                 || Thread.currentThread().isInterrupted();
@@ -82,10 +83,10 @@ final class LossAfterWork {
     }
 
     private void look() {
-        int before = agreeing.getAndSet(0);
+        int before = agreeingPolls.getAndSet(0);
         nextLookNanos = nanos() + NEXT_COSTLY_LOOK.toNanos(); // also after a look that fails
         boolean isFinished = work.isFinished();
-        agreeing.set(isFinished ? before + 1 : 0);
+        agreeingPolls.set(isFinished ? before + 1 : 0);
         if (isFinished || !work.isCostlyToRead()) {
             nextLookNanos = nanos();
         }

@@ -43,7 +43,7 @@ public final class MasterConsumerRetry {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterConsumerRetry.class);
 
-    /** Longer than the second that camel-master waits before its own attempt. */
+    /** The shortest pause before an attempt. It is longer than the second that camel-master waits before its own. */
     private static final long SHORTEST_PAUSE_MILLIS = 2_000;
 
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
@@ -105,7 +105,9 @@ public final class MasterConsumerRetry {
         return pauseMillis(endpoint().getComponent().getBackOffDelay(), attempts);
     }
 
-    /** Doubles camel-master's backOffDelay with each attempt. */
+    /**
+     * Returns the pause before the next attempt: camel-master's backOffDelay, doubled with each attempt up to a limit.
+     */
     static long pauseMillis(long backOffDelay, int attempts) {
         long first = Math.max(SHORTEST_PAUSE_MILLIS, backOffDelay);
         return Math.max(first, (long) Math.min(LONGEST_PAUSE_MILLIS, first * Math.pow(2, attempts)));

@@ -12,8 +12,9 @@ import org.apache.camel.support.task.TaskManagerRegistry;
 import org.apache.camel.support.task.budget.TimeBudget;
 
 /**
- * The task in which camel-master starts a consumer. Before Camel 4.22.1 it never reports success. It then stays in Camel's registry
- * and repeats until its budget is used up, and Camel logs a warning.
+ * The task in which camel-master starts a consumer, as {@link MasterConsumerStarter} needs to see and end it. Before
+ * Camel 4.22.1 the task never reports success. Left alone, it then stays in Camel's registry and repeats until its
+ * budget is used up, and Camel logs a warning.
  */
 record MasterStartTask(BackgroundTask task) {
 
@@ -48,7 +49,10 @@ record MasterStartTask(BackgroundTask task) {
                 && budget.canContinue();
     }
 
-    /** In Camel 4.14, camel-master waits up to 5 s for the end of the task, and cannot stop the route meanwhile. */
+    /**
+     * Tells camel-master that the task has ended. In Camel 4.14 it waits up to 5 s for that, and cannot stop the route
+     * meanwhile.
+     */
     void end() {
         if (PrivateFields.read(task, "latch", CountDownLatch.class) instanceof CountDownLatch ended) {
             ended.countDown();

@@ -30,8 +30,8 @@ public final class NamespaceWatch {
     private final @Nullable ClusterViews views;
     private final String namespace;
     private final Runnable changed;
-    private final LeaderElection observed;
-    private final ReportedLeaderFilter named = new ReportedLeaderFilter();
+    private final LeaderElection disabledElection;
+    private final ReportedLeaderFilter leaderFilter = new ReportedLeaderFilter();
     private final Consumer<NamespaceElection> onElection = this::electionAdded;
     private final RedlockConsumerListener listener;
 
@@ -42,7 +42,7 @@ public final class NamespaceWatch {
         this.namespace = namespace;
         this.changed = changed;
         this.listener = new RedlockConsumerListener(changed);
-        this.observed = engine.redlock().election(namespace, new ElectionListener() {
+        this.disabledElection = engine.redlock().election(namespace, new ElectionListener() {
             @Override
             public void leaderChanged(LeaderElection election, Optional<String> leader) {
                 changed.run();
@@ -68,7 +68,7 @@ public final class NamespaceWatch {
     }
 
     public void start() {
-        observed.disable(CompletableFuture.completedStage(null));
+        disabledElection.disable(CompletableFuture.completedStage(null));
         engine.redlock().membership().watch(changed);
         if (views != null) {
             views.watch(onElection);
@@ -77,7 +77,7 @@ public final class NamespaceWatch {
 
     void stop() {
         engine.redlock().membership().unwatch(changed);
-        observed.stop(CompletableFuture.completedStage(null));
+        disabledElection.stop(CompletableFuture.completedStage(null));
         if (views != null) {
             views.unwatch(onElection);
             views.peek(namespace).ifPresent(election -> election.listeners().remove(listener));
@@ -105,10 +105,13 @@ public final class NamespaceWatch {
         return new NamespaceSnapshot(engine.memberId(), state.leads(), leader, token, others);
     }
 
-    /** No event marks the end of a takeover wait, so the watch looks again while it hides a holder. */
+    /**
+     * Returns the leader that the nodes show, unless it still sits out a takeover wait. No event marks the end of that
+     * wait, so the watch then looks again later.
+     */
     private Optional<String> visibleLeader() {
-        Optional<String> leader = named.of(observed.leader(), engine.redlock());
-        if (named.takeRequestToLookAgain() && looksAgain.compareAndSet(false, true)) {
+        Optional<String> leader = leaderFilter.of(disabledElection.leader(), engine.redlock());
+        if (leaderFilter.takeRequestToLookAgain() && looksAgain.compareAndSet(false, true)) {
             engine.schedule(SECOND_LOOK, () -> {
                 looksAgain.set(false);
                 changed.run();

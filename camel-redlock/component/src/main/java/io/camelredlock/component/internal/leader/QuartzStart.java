@@ -26,7 +26,10 @@ final class QuartzStart {
 
     private QuartzStart() {}
 
-    /** Returns at once unless the consumer of the endpoint would ask for the component. */
+    /**
+     * Starts the Quartz component, or waits for its start. Returns at once unless the consumer of the endpoint would
+     * ask for the component.
+     */
     static void awaitFor(Endpoint endpoint) {
         if (HAS_QUARTZ
                 && EndpointInspector.sourceOf(endpoint) instanceof ScheduledPollEndpoint poller

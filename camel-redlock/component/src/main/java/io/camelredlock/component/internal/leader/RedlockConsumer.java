@@ -19,8 +19,8 @@ import org.apache.camel.support.DefaultConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates an exchange for each change of a namespace, in order. It compares states instead of queueing events, so a
- * slow route skips intermediate states.
+ * The consumer of {@code from("redlock:...")}. It creates an exchange for each change of a namespace, in order. It
+ * compares states instead of queueing events, so a slow route skips intermediate states.
  */
 public final class RedlockConsumer extends DefaultConsumer {
 
@@ -30,7 +30,10 @@ public final class RedlockConsumer extends DefaultConsumer {
 
     private volatile @Nullable NamespaceWatch watch;
     private volatile @Nullable NamespaceSnapshot delivered;
+
+    /** Whether the route handles an event from before the member began to stop. */
     private volatile boolean isAtEarlierEvent;
+
     private final AtomicReference<@Nullable Exchange> running = new AtomicReference<>();
 
     public RedlockConsumer(RedlockEndpoint endpoint, Processor processor, Function<Runnable, NamespaceWatch> watches) {
@@ -90,7 +93,11 @@ public final class RedlockConsumer extends DefaultConsumer {
         }
     }
 
-    /** A route may answer the loss by ending the application. Its exchange then waits for Camel, so Camel must not wait for it. */
+    /**
+     * Returns whether the route's own thread is ending the application, and then removes its exchange from Camel's
+     * counters. A route may answer the loss that way. Its exchange then waits for Camel's stop, so the stop must not
+     * wait for it.
+     */
     private boolean dropIfEndingApplication() {
         if (delivery.thread().filter(CallAwaitedAtStop::isEndingApplication).isEmpty()) {
             return false;

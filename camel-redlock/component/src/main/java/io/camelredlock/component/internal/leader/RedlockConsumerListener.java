@@ -9,7 +9,10 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterView;
 import org.jspecify.annotations.Nullable;
 
-/** The listener of a route from {@code redlock:}. It returns at once, and the route runs on another thread. Thread-safe. */
+/**
+ * Wakes a {@link RedlockConsumer} when the leadership changes, and lets a stop wait for that consumer's route. It
+ * returns at once, and the route runs on another thread. Thread-safe.
+ */
 final class RedlockConsumerListener implements CamelClusterEventListener.Leadership {
 
     private final Runnable changed;
@@ -26,7 +29,10 @@ final class RedlockConsumerListener implements CamelClusterEventListener.Leaders
         changed.run();
     }
 
-    /** Until {@link #tellLoss}, no other event may bring the news of the loss with it. */
+    /**
+     * Keeps all events from the route until {@link #tellLoss}, because any of them would bring the news of the loss
+     * with it.
+     */
     void holdLossBack() {
         holdsLossBack = true;
     }
@@ -49,7 +55,10 @@ final class RedlockConsumerListener implements CamelClusterEventListener.Leaders
         return route;
     }
 
-    /** The work of an event from before the stop may last until Camel stops its route, so that gets only a limited time. */
+    /**
+     * Returns the route's delivery as a call that the stop waits for before Camel stops the routes. An event from
+     * before the stop gets only a limited time, because its work may last until Camel stops its route.
+     */
     Optional<CallAwaitedAtStop> routeBeforeCamelStops(BooleanSupplier isTimeUp) {
         return route.map(call -> new CallAwaitedAtStop(
                 call.context(),

@@ -24,8 +24,8 @@ public final class ViewUsers {
     }
 
     /**
-     * When a service restarts, Camel up to 4.22 would also start its released views, which could win a leadership that
-     * no route uses.
+     * Starts only the views that have users. When a service restarts, Camel up to 4.22 would also start its released
+     * views, which could win a leadership that no route uses.
      */
     synchronized void startViewsInUse() {
         users.keySet().forEach(CamelClusterView::start);
