@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work that one commit or one exchange ends. Its listeners can send their commands to Redis first, and then wait for
- * all replies together. Otherwise a large batch would take one round trip per part, during which a crash repeats it.
+ * Ends all the work that one commit or one exchange finishes, as a batch. The listeners of that work first send their
+ * commands to Redis, and defer the waits for the replies with {@link #afterAll}. Otherwise a large batch would take one
+ * round trip per part, and a crash during that time would repeat it.
  */
 public final class CompletionBatch {
 

@@ -51,8 +51,8 @@ public final class CurrentTransaction {
     }
 
     /**
-     * Watches the current transaction. A transacted step within it may belong to another manager, so its rollback counts
-     * too. The watcher must heed only its first result.
+     * Tells the watcher how the current transaction ends. A transacted step within it may belong to another manager, so
+     * the watcher also hears if that step rolls back. It must heed only the first result that it gets.
      */
     public static void watch(WatchedTransaction current, Consumer<WatchedTransaction.Result> watcher) {
         current.watch(watcher);

@@ -23,8 +23,8 @@ public final class JmsMessageTransaction extends OrderedCompletion {
 
     /** Records that the consumer's transacted exchange runs on this thread. Further calls do nothing. */
     public static void begin(Exchange exchange) {
-        JmsMessageTransaction known = open();
-        if (SpringTransactions.isOpen() && (known == null || !known.belongsTo(exchange))) {
+        JmsMessageTransaction ofThread = open();
+        if (SpringTransactions.isOpen() && (ofThread == null || !ofThread.belongsTo(exchange))) {
             JmsMessageTransaction begun = new JmsMessageTransaction(exchange.getExchangeId());
             OF_THREAD.set(begun);
             exchange.getExchangeExtension().addOnCompletion(begun);
@@ -36,24 +36,29 @@ public final class JmsMessageTransaction extends OrderedCompletion {
      * whose work waits for that exchange anyway.
      */
     public static @Nullable WatchedTransaction around(Exchange exchange) {
-        JmsMessageTransaction known = open();
-        return known == null || known.belongsTo(exchange) || !SpringTransactions.isOpen() ? null : known.transaction;
+        JmsMessageTransaction ofThread = open();
+        return ofThread == null || ofThread.belongsTo(exchange) || !SpringTransactions.isOpen()
+                ? null
+                : ofThread.transaction;
     }
 
     /**
-     * Returns the transaction of this thread unless it has ended. An exchange that has ended on another thread could
-     * not remove it from this one.
+     * Returns the transaction of this thread unless it has ended. An ended one may still be stored here, if its
+     * exchange ended on another thread.
      */
     private static @Nullable JmsMessageTransaction open() {
-        JmsMessageTransaction known = OF_THREAD.get();
-        return known == null || known.transaction.hasEnded() ? null : known;
+        JmsMessageTransaction ofThread = OF_THREAD.get();
+        return ofThread == null || ofThread.transaction.hasEnded() ? null : ofThread;
     }
 
     private boolean belongsTo(Exchange exchange) {
         return exchangeId.equals(exchange.getExchangeId());
     }
 
-    /** The consumer commits after a failure that the route has handled. */
+    /**
+     * Ends the transaction as the consumer will. A failure that the route has handled is no rollback, because the
+     * consumer commits after it.
+     */
     @Override
     public void onDone(Exchange exchange) {
         if (equals(OF_THREAD.get())) {

@@ -48,7 +48,10 @@ final class JtaTransactions {
         return known != null ? known : watch(jta);
     }
 
-    /** A committed transaction stays on its thread while its listeners run, but no longer takes work. */
+    /**
+     * Returns the open transaction of this thread, or null. A committed one does not count: it stays on its thread
+     * while its listeners run, but no longer takes work.
+     */
     private jakarta.transaction.@Nullable Transaction ofThread() {
         try {
             for (TransactionManager manager : managers) {
@@ -65,6 +68,7 @@ final class JtaTransactions {
         }
     }
 
+    /** Has JTA report the end of the transaction. One that refuses the registration counts as rolled back. */
     private WatchedTransaction watch(jakarta.transaction.Transaction jta) {
         WatchedTransaction transaction = new WatchedTransaction();
         Synchronization reporter = new Synchronization() {
