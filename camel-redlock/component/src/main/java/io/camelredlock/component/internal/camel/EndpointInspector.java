@@ -21,7 +21,10 @@ public final class EndpointInspector {
 
     private static final String COMPONENTS = "org.apache.camel.component.";
 
-    /** The kinds of an endpoint class and of its superclasses. Some callers ask for each exchange. */
+    /**
+     * Caches the kinds of an endpoint class and of its superclasses, because some callers ask for each exchange.
+     * {@link #isOf} explains kinds.
+     */
     private static final ClassValue<List<String>> KINDS = new ClassValue<>() {
         @Override
         protected List<String> computeValue(Class<?> endpoint) {
@@ -46,7 +49,10 @@ public final class EndpointInspector {
         return inner == null ? plain : sourceOf(inner);
     }
 
-    /** {@code mockEndpoints} and {@code interceptSendToEndpoint} also wrap the endpoints that routes consume from. */
+    /**
+     * Returns the endpoint inside the wrappers of {@code mockEndpoints} and {@code interceptSendToEndpoint}. Those also
+     * wrap the endpoints that routes consume from.
+     */
     public static Endpoint withoutInterceptors(Endpoint endpoint) {
         return endpoint instanceof InterceptSendToEndpoint wrapper
                 ? withoutInterceptors(wrapper.getOriginalEndpoint())
@@ -88,7 +94,7 @@ public final class EndpointInspector {
         }
     }
 
-    /** Camel generates these getters, so they need no reflection. */
+    /** Returns the getters that Camel has generated for the endpoint's options. They need no reflection. */
     private static Optional<PropertyConfigurerGetter> gettersOf(Endpoint source) {
         Component component = source.getComponent();
         return component != null

@@ -15,7 +15,7 @@ public final class ErrorHandlerDetection {
      * The failure that an error handler has dealt with, after which the route has continued. Camel leaves the
      * properties of that handler set.
      */
-    private static final ProtectedExchangeProperty<Optional<Object>> PAST =
+    private static final ProtectedExchangeProperty<Optional<Object>> PAST_FAILURE =
             new ProtectedExchangeProperty<>("CamelRedlockPastFailure");
 
     private ErrorHandlerDetection() {}
@@ -33,13 +33,13 @@ public final class ErrorHandlerDetection {
         if (exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT) == null) {
             return false;
         }
-        Optional<Object> past = PAST.get(exchange);
+        Optional<Object> past = PAST_FAILURE.get(exchange);
         return past == null || (caught(exchange).isPresent() && !past.equals(caught(exchange)));
     }
 
     /**
-     * Whether an error handler is waiting for the exchange, also in a route that it has called. Unlike the failure endpoint, this
-     * mark needs no earlier send, and ends with the handler.
+     * Whether an error handler is waiting for the exchange, also in a route that it has called. Unlike the failure
+     * endpoint, the property that this reads needs no earlier send, and ends with the handler.
      */
     public static boolean isAwaitedByErrorHandler(Exchange exchange) {
         return exchange.getProperty(ExchangePropertyKey.FATAL_FALLBACK_ERROR_HANDLER) instanceof Collection<?> handlers
@@ -50,20 +50,23 @@ public final class ErrorHandlerDetection {
     public static void beforeOrdinaryStep(Exchange exchange) {
         Route route = isInErrorHandler(exchange) ? ExchangeHelper.getRoute(exchange) : null;
         if (route != null && route.getRouteId().equals(exchange.getProperty(ExchangePropertyKey.FAILURE_ROUTE_ID))) {
-            PAST.set(exchange, caught(exchange));
+            PAST_FAILURE.set(exchange, caught(exchange));
         }
     }
 
     /** Reports the end of a step that began outside all handlers. A handler follows only if the step has failed. */
     public static void afterOrdinaryStep(Exchange exchange) {
-        if (exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT) != null || PAST.get(exchange) != null) {
+        if (exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT) != null || PAST_FAILURE.get(exchange) != null) {
             boolean continues = exchange.getException() == null
                     && !Boolean.TRUE.equals(exchange.getExchangeExtension().getErrorHandlerHandled());
-            PAST.set(exchange, continues ? caught(exchange) : null);
+            PAST_FAILURE.set(exchange, continues ? caught(exchange) : null);
         }
     }
 
-    /** Call this before you fail an exchange after its step. With the mark of a handled part, Camel would end the new failure too. */
+    /**
+     * Clears Camel's note that an error handler has handled a failure, which a part may have left on the exchange. Call
+     * this before you fail an exchange after its step, or Camel would treat the new failure as handled too.
+     */
     public static void forgetHandled(Exchange exchange) {
         if (Boolean.TRUE.equals(exchange.getExchangeExtension().getErrorHandlerHandled())) {
             exchange.getExchangeExtension().setErrorHandlerHandled(null);

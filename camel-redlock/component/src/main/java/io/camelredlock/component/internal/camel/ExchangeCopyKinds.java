@@ -10,8 +10,8 @@ public final class ExchangeCopyKinds {
     private ExchangeCopyKinds() {}
 
     /**
-     * Whether the original may be waiting for this copy. Camel sets no correlation id if it does not wait, and gives the
-     * original its own id along with the results of a copy.
+     * Whether the original may be waiting for this copy. Camel sets no correlation id on a copy that it does not wait
+     * for. An exchange whose correlation id is its own id is an original that has taken over the results of a copy.
      */
     public static boolean isAwaited(Exchange exchange) {
         Object original = exchange.getProperty(ExchangePropertyKey.CORRELATION_ID);

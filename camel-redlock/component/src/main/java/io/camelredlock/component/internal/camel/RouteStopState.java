@@ -43,7 +43,10 @@ public enum RouteStopState {
         }
     }
 
-    /** A route that started before anybody watched it counts as stopping whenever its consumer does not run. */
+    /**
+     * Returns the state of the route. One that started before anybody watched it counts as stopping whenever its
+     * consumer does not run.
+     */
     public static RouteStopState of(Route route) {
         Listener listener = serviceOf(route, Listener.class);
         if (listener == null) {
@@ -91,8 +94,8 @@ public enum RouteStopState {
         private volatile boolean isStopAsked;
 
         /**
-         * What Camel has asked of the route. It tells no service that it resumes a route, so this lasts until the
-         * consumer is seen to run.
+         * The state that a suspension or a forced stop has put the route in. Camel tells no service that it resumes a
+         * route, so this lasts until the consumer is seen to run.
          */
         private volatile RouteStopState untilResumed = RUNNING;
 
