@@ -18,14 +18,20 @@ final class ErrorText {
     private static final int LONGEST_PART = 300;
     private static final int MOST_CAUSES = 20;
 
-    /** Bounds the time for the patterns. It is far more than a part, so that the cut leaves no half of a login in sight. */
+    /**
+     * The longest text that the patterns search, which bounds their time. It is far above {@link #LONGEST_PART}, so
+     * that the cut leaves no half of a login in sight.
+     */
     private static final int LONGEST_INPUT = 4_000;
 
     private static final Pattern OPTION = Pattern.compile("[?&]([\\w.-]+)=(?:RAW[({](.*?)[)}](?=&|$)|([^&]*))");
     private static final Pattern LOGIN = Pattern.compile("(?<!\\S)([^\\s/@]*://)?\\S+@");
     private static final Pattern QUERY = Pattern.compile("[?;][\\w.-]+=\\S*");
 
-    /** A value may contain any character, so nothing behind such a name is safe. */
+    /**
+     * Finds the name of a secret, and all text behind it. A value may contain any character, so none of that text is
+     * safe.
+     */
     private static final Pattern NAMED_SECRET = Pattern.compile(
             "(?is)((?:pass(?:w(?:or)?d|phrase|code)?|pwd|secret|token|key|credentials?|signature|authorization)[\"']?\\s*[=:]|bearer\\s).*");
 

@@ -21,7 +21,10 @@ import org.apache.camel.support.service.ServiceHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The work of a term that the member gives up although it may never end. Thread-safe. */
+/**
+ * The work of a term that the member gives up although it may never end. It tells the drain when the lease may be left
+ * to expire, closes the routes that would go on consuming, and reports whether the work still runs. Thread-safe.
+ */
 final class HungWork {
 
     private static final Logger LOG = LoggerFactory.getLogger(HungWork.class);
@@ -29,7 +32,7 @@ final class HungWork {
     private final FitnessPort election;
     private final List<Route> routes;
     private final List<ScheduledPollConsumer> pollers;
-    private final Supplier<RouteWorkSnapshot> withoutOption;
+    private final Supplier<RouteWorkSnapshot> routesWithoutResignWhenStuck;
     private final Queue<Runnable> resumptions = new ConcurrentLinkedQueue<>();
     private final AtomicInteger closing = new AtomicInteger();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -43,7 +46,7 @@ final class HungWork {
                 .filter(ScheduledPollConsumer.class::isInstance)
                 .map(ScheduledPollConsumer.class::cast)
                 .toList();
-        this.withoutOption = RouteWorkSnapshot.watch(routes.stream()
+        this.routesWithoutResignWhenStuck = RouteWorkSnapshot.watch(routes.stream()
                 .filter(route -> RouteProgress.of(route).isEmpty())
                 .toList());
     }
@@ -59,7 +62,8 @@ final class HungWork {
                     : reading;
         }
         List<String> listeners = election.busyListeners();
-        List<String> others = listeners.isEmpty() ? withoutOption.get().waitsFor() : listeners;
+        List<String> others =
+                listeners.isEmpty() ? routesWithoutResignWhenStuck.get().waitsFor() : listeners;
         if (others.isEmpty()) {
             return new RouteWorkSnapshot(Activity.FORCED, reading.waitsFor());
         }
@@ -90,8 +94,9 @@ final class HungWork {
     }
 
     /**
-     * A ClusteredRoutePolicy stops its routes one after the other, so those behind a hung one would go on consuming beside
-     * the next leader. Each consumer gets a thread of its own, because it may hang too.
+     * Suspends the routes that have a ClusteredRoutePolicy. That policy stops its routes one after the other, so those
+     * behind a hung one would go on consuming beside the next leader. Each consumer gets a thread of its own, because
+     * it may hang too.
      */
     void closeInput(Executor threads) {
         for (Route route : routes) {

@@ -10,11 +10,13 @@ import java.util.random.RandomGenerator;
  * Decides when a member whose routes fail gives their namespace up, and when it competes again. It only chooses where the
  * member competes, so a wrong choice can delay a leader but never create a second one.
  *
- * <p>A leader whose route has failed for one limit hands over. It is then a <i>last resort</i> for 8 limits, doubling up to
- * 128: it competes only when nobody has led for some seconds. If it leads and fails again, the cause is probably shared, so
- * it waits 2 limits, doubling up to 16. A member that has left hung work behind is a last resort while that work runs.
+ * <p>The <i>limit</i> is the time set by {@code resignWhenFailing}. A leader whose route has failed for one limit hands
+ * over. It is then a <i>last resort</i>: it competes only when nobody has led for some seconds. That <i>spell</i> lasts
+ * 8 limits, and doubles with each resignation up to 128. If it leads and fails again, the cause is probably shared, so
+ * it is <i>patient</i>: it hands over only after 2 limits, doubling up to 16. A member that has left hung work behind
+ * is a last resort while that work runs.
  *
- * <p>The caller supplies the time, in nanoseconds, and the chance. Thread-safe.
+ * <p>The caller supplies the time, in nanoseconds, and the random numbers. Thread-safe.
  */
 final class ResignationRule {
 
@@ -31,7 +33,10 @@ final class ResignationRule {
     private static final int FIRST_SPELL_IN_LIMITS = 8;
     private static final int MOST_DOUBLINGS = 4;
 
-    /** A leader that lasts for so many limits has outlasted the longest patience, so its routes work. */
+    /**
+     * A leader that lasts for so many limits counts as working, because even the most patient one would have handed
+     * over by then.
+     */
     private static final int SOUND_TERM_IN_LIMITS = 20;
 
     /** Keeps the longest spell within the range of a long. */
@@ -43,11 +48,14 @@ final class ResignationRule {
     private static final long SHORTEST_VACANCY = Duration.ofSeconds(3).toNanos();
     private static final long LONGEST_VACANCY = Duration.ofMillis(4_500).toNanos();
 
-    /** The latest leader waits longest, so that another last resort tries first. */
+    /**
+     * How long the latest leader lets the namespace stay vacant. It waits longest, so that another last resort tries
+     * first.
+     */
     private static final long OWN_VACANCY = Duration.ofSeconds(5).toNanos();
 
     private final long limit;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private int resignations;
     private long spellEnd;
     private boolean hasHungWork;
@@ -70,9 +78,9 @@ final class ResignationRule {
     private boolean wantsOut;
 
     /** With a limit of 0, failing routes never move a namespace. */
-    ResignationRule(long limit, RandomGenerator chance, long now) {
+    ResignationRule(long limit, RandomGenerator random, long now) {
         this.limit = Math.min(limit, LONGEST_LIMIT);
-        this.chance = chance;
+        this.random = random;
         this.spellEnd = now;
         this.abandonedUntil = now;
         this.vacantSince = now;
@@ -111,7 +119,10 @@ final class ResignationRule {
         hasHungWork = runs;
     }
 
-    /** An election does not show a member its own abandoned lease, so it would race the others when that expires. */
+    /**
+     * Keeps the member from competing until its abandoned lease has expired, and another has had time to take over. An
+     * election does not show a member its own abandoned lease, so it would race the others.
+     */
     synchronized void leaseExpiresBy(long latest) {
         abandonedUntil = latest + PROMPT_TAKEOVER;
     }
@@ -172,8 +183,9 @@ final class ResignationRule {
             neededVacancy = OWN_VACANCY;
         } else if (!leader.isEmpty() || !situation.hasQuorum()) {
             vacantSince = now;
-            // Without chance, two failing members could pass the namespace to each other while a recovered one waits.
-            neededVacancy = chance.nextLong(SHORTEST_VACANCY, LONGEST_VACANCY);
+            // The time is random, or two failing members could pass the namespace to each other while a recovered one
+            // waits.
+            neededVacancy = random.nextLong(SHORTEST_VACANCY, LONGEST_VACANCY);
         } else if (now - spellEnd < 0 && now - vacantSince > PROMPT_TAKEOVER) {
             allSeemToFail = true;
         }
