@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
  *
  * @param shares how many namespaces each member should lead
  * @param take the leaderless namespaces that fall to this member
- * @param deputy the leaderless namespaces whose taker this member replaces first
+ * @param deputy the leaderless namespaces for which this member steps in first if their taker fails
  * @param offers the namespaces of this member that a member below its share would take
  * @param surplus how many of the offers this member should give up
  */

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class BalancingGroup {
 
-    /** Every member reads the list after each change, so the larger the group, the longer a member gathers its gains and losses. */
+    /**
+     * For how long a member collects its gains and losses before it publishes them, for each member of the group. Every
+     * member reads the list after each change, so a larger group must publish less often.
+     */
     private static final Duration PAUSE_PER_MEMBER = Duration.ofMillis(10);
 
     private static final int MEMBERS_AT_LONGEST_PAUSE = 20;
@@ -61,20 +64,20 @@ final class BalancingGroup {
      */
     Optional<Duration> publish(EncodedPeerReport entry, long nowNanos) {
         PeerReport peer = entry.peer();
-        boolean newTerms = published == null || !published.withoutLeads().equals(peer.withoutLeads());
+        boolean hasNewSettings = published == null || !published.withoutLeads().equals(peer.withoutLeads());
         if (peer.equals(published)) {
             return Optional.empty();
         }
         Duration pause = PAUSE_PER_MEMBER
                 .multipliedBy(Math.min(list.members().size(), MEMBERS_AT_LONGEST_PAUSE))
                 .minusNanos(nowNanos - publishedNanos);
-        if (!newTerms && !pause.isNegative()) {
+        if (!hasNewSettings && !pause.isNegative()) {
             return Optional.of(pause);
         }
         published = peer;
         publishedNanos = nowNanos;
         CompletionStage<Void> listed = list.joinAs(entry.text());
-        if (newTerms) {
+        if (hasNewSettings) {
             read = listed.toCompletableFuture();
             listed.thenRun(changed);
         }

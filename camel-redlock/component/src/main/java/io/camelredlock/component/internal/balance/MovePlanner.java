@@ -31,7 +31,10 @@ final class MovePlanner {
      */
     private static final int MOVE_ATTEMPTS = 2;
 
-    /** A burst of moves would delay extensions. A member moves an eighth of the namespaces at once, or this many if that is more. */
+    /**
+     * A member moves an eighth of the namespaces at once, or this many if that is more. A larger burst of moves would
+     * delay extensions.
+     */
     private static final int MOVES_AT_ONCE = 16;
 
     private final long ttlNanos;
@@ -106,14 +109,17 @@ final class MovePlanner {
         return chosen;
     }
 
-    /** A change of the group or a gain postpones all moves, so that members that start together cause one wave. */
+    /**
+     * Postpones all moves after a change of the group or a gain, so that members which start together cause one wave of
+     * moves.
+     */
     private void noteChanges(GroupSnapshot situation, long nowNanos) {
-        List<PeerReport> terms =
+        List<PeerReport> membersWithoutLeads =
                 situation.members().stream().map(PeerReport::withoutLeads).toList();
         boolean isNewRequest = !wasWanted && !situation.wanted().isEmpty();
         wasWanted = !situation.wanted().isEmpty();
-        if (!terms.equals(group) || isNewRequest) {
-            group = terms;
+        if (!membersWithoutLeads.equals(group) || isNewRequest) {
+            group = membersWithoutLeads;
             calmSince = nowNanos;
             failedMoves = 0;
             moving.clear();

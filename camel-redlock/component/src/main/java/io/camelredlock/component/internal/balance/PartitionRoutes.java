@@ -114,7 +114,10 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
         addRoutes(context, id -> !added.contains(id));
     }
 
-    /** A cluster service that is added to an initialized context gets its routes only now. */
+    /**
+     * Adds the routes that are still missing, and warns of partitions that every member runs. A cluster service that is
+     * added to an initialized context gets its routes only now.
+     */
     @Override
     public void onContextStarted(CamelContext context) {
         addRoutes(context, id -> !added.contains(id));
@@ -141,7 +144,10 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
         });
     }
 
-    /** Case and dashes may differ, because environment variables and camel-main 4.22 do not keep them. */
+    /**
+     * Finds the template that the key names. Case and dashes may differ, because environment variables and camel-main
+     * 4.22 do not keep them.
+     */
     private static String templateOf(CamelContext context, String key) {
         List<String> all = modelOf(context).getRouteTemplateDefinitions().stream()
                 .map(RouteTemplateDefinition::getId)
@@ -186,7 +192,10 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
         }
     }
 
-    /** A reload of the context keeps the templates, but removes the routes that were made from them. */
+    /**
+     * Adds the routes again after a reload of the context, which keeps the templates but removes the routes that were
+     * made from them.
+     */
     private final class ReloadWatch extends EventNotifierSupport {
 
         ReloadWatch() {

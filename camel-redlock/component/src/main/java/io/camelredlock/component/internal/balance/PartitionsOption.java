@@ -18,10 +18,10 @@ final class PartitionsOption {
     private static final int MOST = 10_000;
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+");
 
-    /** A name becomes part of a URI, so it must not contain what Camel would interpret there. */
+    /** The characters of a name. It becomes part of a URI, so it must not contain what Camel would interpret there. */
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}._@/-]+");
 
-    /** Spring Boot and Camel turn a YAML list into one key per item. */
+    /** The index at the end of a key. Spring Boot and Camel turn a YAML list into one key per item. */
     private static final Pattern INDEX = Pattern.compile("(\\.\\d+|\\[\\d+])$");
 
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:-|\\.\\.)(\\d{1,9})");
@@ -46,7 +46,8 @@ final class PartitionsOption {
 
     /**
      * Returns warnings for names that look like a mistake, such as a range or a boolean. A list of nothing but several
-     * ranges is taken for the names of shards. Quarkus does not tell what a YAML file said before it became a boolean.
+     * ranges is taken for the names of shards. A boolean gets only a warning, because Quarkus does not tell what the
+     * YAML file said before it became one.
      */
     private static Stream<String> doubts(List<String> names) {
         boolean areShards = names.size() > 1 && names.stream().allMatch(PartitionsOption::isRange);

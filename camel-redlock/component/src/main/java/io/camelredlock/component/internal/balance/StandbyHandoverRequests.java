@@ -14,9 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Lets a standby hand over to members outside its {@link BalancingGroup}, such as those with a newer list of partitions. All groups
- * share one list on Redis. A standby enters {@code standby ID}. A member with weight reads the list while an outsider
- * leads one of its namespaces, and enters {@code wants ID NAMESPACE...} if that outsider is a standby. Not thread-safe.
+ * Lets a standby, a member with weight 0, hand over to members outside its {@link BalancingGroup}, such as those with a
+ * newer list of partitions. All groups share one list on Redis. A standby enters {@code standby ID}. A member with
+ * weight reads the list while an outsider leads one of its namespaces, and enters {@code wants ID NAMESPACE...} if that
+ * outsider is a standby. Not thread-safe.
  */
 final class StandbyHandoverRequests {
 
@@ -60,7 +61,10 @@ final class StandbyHandoverRequests {
         return wanted;
     }
 
-    /** Asks for what standbys outside the group lead. A request lasts until another member leads, or the standby would compete. */
+    /**
+     * Asks for the namespaces that standbys outside the group lead. A request lasts until another member leads, because
+     * the standby would otherwise compete again.
+     */
     void ask(GroupSnapshot situation, List<String> namespaces) {
         if (isStandby) {
             return;

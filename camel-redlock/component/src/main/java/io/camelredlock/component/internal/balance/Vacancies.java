@@ -13,10 +13,12 @@ import java.util.Optional;
  * chosen for it, competes at once. The others watch the election after a quarter of a ttl, and compete after half a
  * ttl.
  *
- * <p>That time does not run while nobody can act. Without a quorum it stands still, or the first member to return would take
- * everything. When a takeover wait begins, the members first gather for a quarter of a ttl, so that each knows its share. That costs
- * nothing, because the wait ends at the same time whenever a member asks. A taker leads only after the wait, so the bystanders add the
- * wait to their patience. Only the taker's deputy does not, and replaces a taker that fails as soon as ever.
+ * <p>That time does not run while nobody can act. Without a quorum it stands still, or the first member to return would
+ * take everything. When a takeover wait begins, the members first <i>gather</i>: for a quarter of a ttl nobody takes
+ * anything, so that each learns who is back, and so its share. That costs nothing, because the wait ends at the same
+ * time whenever a member asks. A taker leads only after the wait, so the others step in later by the length of that
+ * wait. Only the <i>deputy</i>, who is next in line, does not, so it replaces a failed taker as early as without a
+ * wait.
  *
  * <p>The caller supplies the time. Not thread-safe.
  */
