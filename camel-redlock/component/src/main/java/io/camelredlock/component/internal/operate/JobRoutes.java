@@ -21,7 +21,10 @@ record JobRoutes(CamelContext context, Redlock engine) {
         return context.getRoutes().stream().flatMap(this::namesIn);
     }
 
-    /** Includes the callers of a route with the step, because they go on under its tick. */
+    /**
+     * Returns the routes that reach a step of the job. That includes the callers of a route with the step, because they
+     * go on under its tick.
+     */
     Stream<Route> of(String job) {
         return context.getRoutes().stream().filter(route -> namesIn(route).anyMatch(job::equals));
     }

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A member's word on which pauses it obeys. Redis stores it as {@code MEMBER DIGEST NAME...}.
+ * A member's confirmation of the pauses that it obeys, and of the paused work that it still runs. Redis stores it as
+ * {@code MEMBER DIGEST NAME...}.
  *
  * @param digest stands for the pauses that hold by the member's clock
  * @param working the paused names whose work still runs on the member
@@ -28,7 +29,10 @@ record PauseReceipt(String member, String digest, List<String> working) {
     private static final String UNCONFIRMED = "unconfirmed";
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f-]{36}");
 
-    /** Members of different releases compare their digests, so this function must never change. */
+    /**
+     * Returns the digest of a list of pauses. Members of different releases compare their digests, so this function
+     * must never change.
+     */
     static String digestOf(List<Pause> pauses) {
         String text = EntryWords.join(pauses.stream()
                 .sorted(Comparator.comparing(Pause::name))

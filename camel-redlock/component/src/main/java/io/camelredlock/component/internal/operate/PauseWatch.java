@@ -25,10 +25,13 @@ final class PauseWatch {
     private static final Logger LOG = LoggerFactory.getLogger(PauseWatch.class);
     private static final String ACTION = "follow the pauses";
 
-    /** No event tells that work has ended, or that a pause has run out. */
+    /** How often the watch looks. It polls, because no event tells that work has ended, or that a pause has run out. */
     private static final Duration PERIOD = Duration.ofMillis(250);
 
-    /** An idle route stops well within one period, so a new pause gets some looks in between. */
+    /**
+     * The period of the first looks after a change of the pauses, because an idle route stops well within
+     * {@link #PERIOD}.
+     */
     private static final Duration QUICK_PERIOD = Duration.ofMillis(25);
 
     private static final int QUICK_LOOKS = 20;
@@ -70,7 +73,10 @@ final class PauseWatch {
         }
     }
 
-    /** Reads the pauses before the work, or the receipt could confirm a pause and overlook work that began just before it. */
+    /**
+     * Follows the pauses and publishes the receipt. It reads the pauses before the work, or the receipt could confirm a
+     * pause and overlook work that began just before it.
+     */
     private void look() {
         boolean isStale = pauses.isStale();
         List<Pause> now = pauses.all();

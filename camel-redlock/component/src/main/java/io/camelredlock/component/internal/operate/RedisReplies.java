@@ -9,7 +9,10 @@ final class RedisReplies {
 
     private RedisReplies() {}
 
-    /** The engine ends each request after {@code nodeTimeout}. Its exception is thrown as it is, because its type decides the HTTP status. */
+    /**
+     * Waits for the reply, which needs no timeout because the engine ends each request after {@code nodeTimeout}. It
+     * throws the engine's exception as it is, because its type decides the HTTP status.
+     */
     static <T> T await(CompletionStage<T> reply) {
         try {
             return reply.toCompletableFuture().join();
