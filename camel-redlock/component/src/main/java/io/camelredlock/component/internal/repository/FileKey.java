@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A key that contains the size or the time changes while the file grows, so each member may list the file under
  * another key. A second lease on the file's path keeps them apart. The lease on the key stays, because members of
- * release 0.3.0 take only that one. If the file has changed by the time its route starts, the mark goes to the key that
- * later polls will compute.
+ * release 0.3.0 take only that one. If the file has changed by the time its route starts, the key that later polls will
+ * compute is marked as done instead.
  *
  * <p>The key ends with its exchange, as the consumer's options say. Camel's own call may never come, because Camel
  * computes the key again from headers that the route may have changed.
@@ -39,10 +39,13 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private static final Logger LOG = LoggerFactory.getLogger(FileKey.class);
 
     private final Listing listing;
-    private final @Nullable Lease path;
+    private final @Nullable Lease pathLease;
     private final RepositoryParts repository;
     private final AtomicBoolean routed = new AtomicBoolean();
-    private volatile Once.@Nullable Claim processed;
+
+    /** The claim on the key that the file has when its route starts, if that differs from the listed key. */
+    private volatile Once.@Nullable Claim finalClaim;
+
     private volatile String markedKey;
 
     /** What a key needs of its repository. */
@@ -94,12 +97,12 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             Once.Claim claim,
             Exchange owner,
             Listing listing,
-            @Nullable Lease path,
+            @Nullable Lease pathLease,
             RepositoryParts repository) {
         super(key, claim, owner, KEYS_END);
         this.markedKey = key;
         this.listing = listing;
-        this.path = path;
+        this.pathLease = pathLease;
         this.repository = repository;
     }
 
@@ -120,16 +123,16 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             return Optional.empty();
         }
         Listing listing = new Listing(folder, owner.copy());
-        Optional<Lease> path = leasePath(listing, repository);
+        Optional<Lease> pathLease = leasePath(listing, repository);
         Optional<Once.Claim> claim = Optional.empty();
         try {
-            if (path.isPresent() && !isFinishedSince(listing, key, once)) {
+            if (pathLease.isPresent() && !isFinishedSince(listing, key, once)) {
                 claim = once.tryBegin(key);
             }
-            return claim.map(begun -> new FileKey(key, begun, owner, listing, path.orElseThrow(), repository));
+            return claim.map(begun -> new FileKey(key, begun, owner, listing, pathLease.orElseThrow(), repository));
         } finally {
             if (claim.isEmpty()) {
-                path.ifPresent(Lease::releaseAsync);
+                pathLease.ifPresent(Lease::releaseAsync);
             }
         }
     }
@@ -138,10 +141,10 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private static Optional<Lease> leasePath(Listing listing, RepositoryParts repository) throws InterruptedException {
         RepositorySettings settings = repository.settings();
         Redlock redlock = repository.engine().redlock();
-        String path =
+        String pathLease =
                 settings.name() + ":" + listing.header("CamelFileRelativePath").replace(File.separatorChar, '/');
         return redlock.acquire(redlock.marks(PATHS, Duration.ofMillis(settings.retention()))
-                .request(path)
+                .request(pathLease)
                 .timeout(Duration.ZERO)
                 .autoExtend(true)
                 .maxHold(Duration.ofMillis(settings.maxHold())));
@@ -186,8 +189,8 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
         try {
             Optional<String> key = listing.keyAt(file.getFileLength(), file.getLastModified(), key());
             if (key.isPresent()) {
-                processed = repository.once().tryBegin(key.get()).orElse(null);
-                markedKey = processed == null ? key() : key.get();
+                finalClaim = repository.once().tryBegin(key.get()).orElse(null);
+                markedKey = finalClaim == null ? key() : key.get();
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -235,20 +238,20 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
 
     @Override
     boolean mark() {
-        Once.Claim later = processed;
+        Once.Claim later = finalClaim;
         try {
             boolean isMarked = later == null ? super.mark() : later.finish();
-            if (!isMarked && path != null) { // another member may have listed the file under an earlier key
+            if (!isMarked && pathLease != null) { // another member may have listed the file under an earlier key
                 Redlock redlock = repository.engine().redlock();
-                repository.settings().marksOn(redlock).keepWriting(markedKey, 0, path);
+                repository.settings().marksOn(redlock).keepWriting(markedKey, 0, pathLease);
             }
             return isMarked;
         } finally {
             if (later != null) {
                 super.free();
             }
-            if (path != null) {
-                path.releaseAsync();
+            if (pathLease != null) {
+                pathLease.releaseAsync();
             }
         }
     }
@@ -256,13 +259,13 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     @Override
     void free() {
         routed.set(true); // a later confirm must not take a key that nobody would end
-        Once.Claim later = processed;
+        Once.Claim later = finalClaim;
         if (later != null) {
             later.close();
         }
         super.free();
-        if (path != null) {
-            path.close();
+        if (pathLease != null) {
+            pathLease.close();
         }
     }
 }

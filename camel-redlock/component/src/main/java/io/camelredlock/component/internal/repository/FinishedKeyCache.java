@@ -16,10 +16,11 @@ import java.util.function.LongSupplier;
 /**
  * Tells a poll which listed files are finished, without a round trip for each. It never grants a key. Thread-safe.
  *
- * <p>An answer of Redis holds until the end of its period, which lasts ten seconds. Camel asks for one file at a time, but
- * for the same files in each poll. So the first outdated key has all keys read again that followed it last time. Those
- * reads renew and repair the marks, and a file that has left the folder drops out after one poll. Keys that this member has
- * never seen are read singly, until there are enough of them to pay for a look at the whole folder.
+ * <p>A file is finished if Redis has a <i>mark</i> for its key. An answer of Redis holds until the end of its period,
+ * which lasts ten seconds. Camel asks for one file at a time, but for the same files in each poll. So at the first
+ * outdated key, the cache reads in one batch all keys that followed it last time. Those reads renew and repair the
+ * marks, and a file that has left the folder drops out after one poll. Keys that this member has never seen are read
+ * singly, until there are enough of them to pay for a look at the whole folder.
  */
 final class FinishedKeyCache {
 
@@ -84,7 +85,7 @@ final class FinishedKeyCache {
         this.retentionNanos = TimeUnit.MILLISECONDS.toNanos(retentionMillis);
     }
 
-    /** Throws if Redis must be asked and does not answer. */
+    /** Whether the file with this key is finished. Throws if Redis must be asked and does not answer. */
     boolean isDone(String key, Folder folder) {
         keepsFiles = folder.keepsFiles();
         Period now = currentPeriod();
@@ -136,7 +137,10 @@ final class FinishedKeyCache {
         });
     }
 
-    /** A poll that stops early would reach a new file only later, when the answer is old. */
+    /**
+     * Remembers the answer. It keeps "not done" only for a folder whose polls ask for all files, because a poll that
+     * stops early would reach a new file only later, when the answer is old.
+     */
     private void note(String key, Known answer, Folder folder) {
         if (answer.isDone() || folder.listsAll()) {
             known.put(key, answer);
@@ -174,8 +178,8 @@ final class FinishedKeyCache {
     }
 
     /**
-     * Whether polls have stopped asking for a key, so that it can be dropped. It counts both periods and time: polls
-     * may be rare, and each forgotten key begins a period.
+     * Whether polls have stopped asking for a key, so that it can be dropped. It needs both many periods and a long
+     * time: time alone would drop the keys of rare polls, and periods alone pass quickly when an operator forgets keys.
      */
     private boolean isIdle(Period asked, Period now) {
         long nanos = now.startNanos() - asked.startNanos();

@@ -89,7 +89,10 @@ final class FolderKeyLister implements FinishedKeyCache.Folder {
         }
     }
 
-    /** Empty if the key cannot be told. The headers of a file depend on whether the endpoint names its folder relatively. */
+    /**
+     * Returns the key of the file at this path; empty if it cannot be told. It rebuilds the path from the endpoint's
+     * folder, because the headers of a file depend on whether the endpoint names that folder relatively.
+     */
     Optional<String> keyAt(String absolutePath) {
         File root = root();
         String prefix = root.getAbsolutePath();

@@ -56,7 +56,10 @@ record FolderOptions(Endpoint endpoint) {
         return String.valueOf(get("readLock")).startsWith("idempotent");
     }
 
-    /** Whether the key that the read lock will take is known while Camel lists the file. It reads extended attributes later. */
+    /**
+     * Whether the key that the read lock will take is known while Camel lists the file. It may not be with extended
+     * attributes, which Camel reads later, or with a strategy of the application.
+     */
     boolean hasKeyWhenListed() {
         return get("processStrategy") == null
                 && get("exclusiveReadLockStrategy") == null
@@ -71,7 +74,7 @@ record FolderOptions(Endpoint endpoint) {
         return GROWS.matcher(String.valueOf(get("idempotentKey"))).find();
     }
 
-    /** Camel turns the option on for noop=true unless it is set. */
+    /** Whether the option {@code idempotent} is on. Camel turns it on for noop=true unless it is set. */
     boolean isIdempotent() {
         return is("idempotent", true) || (get("idempotent") == null && is("noop", true));
     }

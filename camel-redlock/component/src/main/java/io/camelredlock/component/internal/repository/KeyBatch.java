@@ -36,7 +36,10 @@ final class KeyBatch {
         return batch;
     }
 
-    /** The first call sends all keys. The marks go first, because a crash repeats their work. */
+    /**
+     * Sends all collected keys, so later calls find none. The finished ones go first, because a crash before their
+     * marks are written repeats their work.
+     */
     private static void send() {
         KeyBatch batch = OPEN.get();
         OPEN.remove();

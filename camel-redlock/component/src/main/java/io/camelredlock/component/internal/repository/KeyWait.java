@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class KeyWait {
 
-    /** The name on Redis of the marks in which the exchanges of all repositories count their waits for a key. */
+    /** The name on Redis under which the exchanges of all repositories count their waits for a key. */
     private static final String WANTED = "#wanted";
 
     private static final Duration COUNTER_RETENTION = Duration.ofMinutes(1);

@@ -12,8 +12,9 @@ import org.apache.camel.support.ExchangeHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key that a step of a route has taken. {@link WorkEnd} decides its fate, because Camel confirms a key before the
- * commit, after a caught failure, and at the end of a dead letter route. Thread-safe.
+ * An idempotent key that a step of a route has taken. {@link WorkEnd} decides whether it is marked as done or freed.
+ * Camel's call of {@code confirm} cannot decide that, because it also comes before the commit, after a caught failure,
+ * and at the end of a dead letter route. Thread-safe.
  */
 final class MessageKey extends TakenKey {
 
@@ -152,7 +153,7 @@ final class MessageKey extends TakenKey {
         return begun != null && begun.hasFailed() && !staysTaken;
     }
 
-    /** Camel removes the keys of a failed batch one by one, so the first call frees them all. */
+    /** Frees the key, and all other keys that fail with the same batch. Camel would remove those one by one. */
     @Override
     boolean remove(@Nullable Exchange caller, RepositoryOperations keys) {
         if (caller != null && failsWithBatch(caller)) {
@@ -173,13 +174,19 @@ final class MessageKey extends TakenKey {
                 && !isMistakenForFailed(batch);
     }
 
-    /** Camel removes the key of a successful retry if a doCatch has caught the failure of the first attempt. */
+    /**
+     * Whether Camel removes the key although its work has succeeded. It does so after a successful retry if a doCatch
+     * has caught the failure of the first attempt.
+     */
     private boolean isMistakenForFailed(@Nullable Exchange caller) {
         WorkEnd begun = work;
         return begun != null && caller != null && begun.isMistakenForFailed(caller);
     }
 
-    /** Only the exchange that took the key can end its work early, as it does with {@code completionEager}. */
+    /**
+     * Ends the work now if the caller is the exchange that took the key, as with {@code completionEager}. Returns false
+     * if the key has ended without being marked as done.
+     */
     @Override
     boolean confirm(@Nullable Exchange caller, RepositoryOperations keys) {
         WorkEnd begun = work;

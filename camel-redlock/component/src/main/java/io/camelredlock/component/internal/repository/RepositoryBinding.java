@@ -28,7 +28,10 @@ public final class RepositoryBinding {
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable RepositoryOperations keys;
 
-    /** The folder with {@code idempotent=true}, whose consumer names nothing but the key when it asks. */
+    /**
+     * The folder with {@code idempotent=true} that keeps its files. It is remembered here, because its consumer passes
+     * nothing but the key when it asks.
+     */
     private volatile FinishedKeyCache.@Nullable Folder listed;
 
     public RepositoryBinding(

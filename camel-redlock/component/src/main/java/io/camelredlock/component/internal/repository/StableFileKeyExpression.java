@@ -25,7 +25,10 @@ final class StableFileKeyExpression extends ExpressionAdapter {
 
     private final Expression key;
 
-    /** Camel creates a new object for a file in each poll, and compares these by identity. */
+    /**
+     * The first key of each listed file. Camel creates a new object for a file in each poll, and those compare by
+     * identity.
+     */
     private final Map<Object, String> listed = Collections.synchronizedMap(new WeakHashMap<>());
 
     private StableFileKeyExpression(Expression key) {
