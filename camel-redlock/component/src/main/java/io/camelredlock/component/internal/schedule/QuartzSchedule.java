@@ -59,7 +59,7 @@ final class QuartzSchedule {
     private volatile Timing timing;
     private volatile long lastSeen = -1;
 
-    /** A trigger has either fire times or an interval, or neither if it fires once. */
+    /** When a trigger fires. It has either fire times or an interval, or neither if it fires once. */
     private record Timing(
             @Nullable Function<Date, @Nullable Date> times,
             long interval,
@@ -151,7 +151,10 @@ final class QuartzSchedule {
                 timing);
     }
 
-    /** Without the option {@code triggerId}, a poller does not tell the name of its trigger. */
+    /**
+     * Returns the schedule of a poller that has a Quartz scheduler with a cron expression. It can follow the trigger
+     * only with the option {@code triggerId}, because a poller does not tell the name of its trigger otherwise.
+     */
     static Optional<QuartzSchedule> ofPoller(Object scheduler) {
         if (!(scheduler instanceof QuartzScheduledPollConsumerScheduler poller) || poller.getCron() == null) {
             return Optional.empty();
@@ -280,7 +283,7 @@ final class QuartzSchedule {
         return firing(exchange).map(JobExecutionContext::getScheduledFireTime).map(Date::getTime);
     }
 
-    /** Quartz starts a job by hand with a trigger that fires once. */
+    /** Whether somebody has started the job by hand. Quartz does that with a trigger that fires once. */
     public boolean isByHand(Exchange exchange) {
         return firing(exchange)
                 .map(JobExecutionContext::getTrigger)

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns when two firings of one job fall into one slot of its {@code period}, as two nights do when summer time begins.
- * At most one of them runs. Thread-safe.
+ * Warns when two firings of one job fall into one slot, as two nights do when summer time begins. The option
+ * {@code period} divides time into slots of that length, and each slot is one tick. So at most one of the two firings
+ * runs. Thread-safe.
  */
 final class SlotCollisionWarning {
 

@@ -27,8 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The jobs of one component, by name. A job whose step stands in a route is watched, and repeated through that route if
- * it is the job's only scheduler. A name that comes from a message has neither. Thread-safe.
+ * The {@link ScheduledJob scheduled jobs} behind the {@code oncePerTick} steps of one component, by name. A job whose
+ * step stands in a route is <i>watched</i> for ticks that were missed or cut off. If exactly one scheduler leads to the
+ * step, such a tick is repeated through that scheduler's route. A job whose name comes from a message is neither
+ * watched nor repeated. Thread-safe.
  *
  * <p>A scan finds the jobs of all routes at once. One task for all jobs then starts to watch them, and asks Quartz for
  * their triggers once per ttl. That task calls the application's scheduler and calendars outside this monitor.
@@ -38,7 +40,10 @@ public final class TickJobs {
     private static final Logger LOG = LoggerFactory.getLogger(TickJobs.class);
     private static final Duration SCAN_DELAY = Duration.ofMillis(200);
 
-    /** Forgetting a job is safe, because its lock and its marks are on the nodes. */
+    /**
+     * The most unwatched jobs to remember. Forgetting one is safe, because its lock and the record of its ticks are on
+     * the nodes.
+     */
     private static final int MOST_UNWATCHED = 1_000;
 
     private final ComponentLocks locks;
@@ -52,7 +57,7 @@ public final class TickJobs {
     private int scannedRoutes;
     private List<Route> withoutConsumer = List.of();
 
-    /** {@code source} is the scheduler that a repeat enters. */
+    /** One job with its helpers. {@code source} is the scheduler whose route a repeated tick enters. */
     record Job(
             CamelEngine engine,
             ScheduledJob recipe,

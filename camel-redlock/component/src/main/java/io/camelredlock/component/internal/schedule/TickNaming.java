@@ -11,7 +11,11 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Names the ticks of one job alike on all members, in milliseconds since 1970. Thread-safe. */
+/**
+ * Works out which tick of a job an exchange belongs to. A tick is named by its time in milliseconds since 1970, which
+ * must come out the same on all members. It is the start of a slot of the option {@code period}, or the header
+ * {@code scheduledFireTime}, or the time for which the scheduler has fired. Thread-safe.
+ */
 final class TickNaming {
 
     static final String ADVICE = "Start the route with quartz:, cron:, or a timer: or scheduler: that repeats."
@@ -21,7 +25,10 @@ final class TickNaming {
 
     private static final String HEADER = TickSource.HEADER;
 
-    /** Quartz fires up to 2 ms early. Such a tick must not fall into the previous slot, which has finished. */
+    /**
+     * How early a firing may come and still count for the next slot. Quartz fires up to 2 ms early, and such a tick
+     * must not fall into the previous slot, which has finished.
+     */
     private static final long EARLY_MILLIS = 20;
 
     private Instant previousTick = Instant.EPOCH;
@@ -80,7 +87,9 @@ final class TickNaming {
         return (fired + Math.min(EARLY_MILLIS, period / 10)) / period * period;
     }
 
-    /** An exchange that passes the step twice keeps its tick. */
+    /**
+     * Returns the tick of a scheduler that fires at an interval. An exchange that passes the step twice keeps its tick.
+     */
     synchronized long nextSlot(long fired, long interval) {
         if (fired != previousFiring) {
             previousTick =

@@ -32,7 +32,7 @@ final class TickStopRules {
         return context.isStopping() || context.isStopped() || routes.stream().anyMatch(RouteStopState::isDue);
     }
 
-    /** Whether a waiting tick would hold Camel up, or could not run any more. */
+    /** Whether a waiting tick must give up, because it would hold Camel up or could not run any more. */
     boolean endWait() {
         return areStopping()
                 || routes.stream()
