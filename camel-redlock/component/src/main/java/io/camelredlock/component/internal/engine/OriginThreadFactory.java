@@ -9,9 +9,10 @@ import java.util.function.Supplier;
 import org.apache.camel.util.concurrent.ThreadFactoryTypeAware;
 
 /**
- * Makes the threads of Camel's factory, or of ours, inherit from a {@link ThreadParent}. With virtual threads, Camel's
- * pools ask for a thread per task, and a wait for the parent would cost each exchange a thread switch. So the parent
- * constructs a spare one for each that is taken, and a caller waits only if no spare is left. Thread-safe.
+ * Makes new threads inherit their thread-local values from a {@link ThreadParent}, and not from the caller. It wraps
+ * Camel's factory of threads, or ours. With virtual threads, Camel's pools ask for a thread per task, and a wait for
+ * the parent would cost each exchange a thread switch. So the parent constructs a spare thread for each that is taken,
+ * and a caller waits only if no spare is left. Thread-safe.
  */
 final class OriginThreadFactory implements ThreadFactory, ThreadFactoryTypeAware {
 
@@ -52,7 +53,10 @@ final class OriginThreadFactory implements ThreadFactory, ThreadFactoryTypeAware
             this.parent = parent;
         }
 
-        /** The context class loader is the caller's, as of any new thread, because a plugin's steps need that of their plugin. */
+        /**
+         * Gives the thread its task, and the caller's context class loader. Any new thread would get that, and a
+         * plugin's steps need the loader of their plugin.
+         */
         Thread threadFor(Runnable work) {
             task = work;
             thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());

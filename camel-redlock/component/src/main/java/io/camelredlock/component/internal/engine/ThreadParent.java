@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what one thread would pass on to its children, and constructs threads in its place. Java copies the inheritable
- * values when a thread is constructed, and has no method that reads them. So a thread keeps them, the keeper. Thread-safe.
+ * Keeps the inheritable thread-local values of one thread, and constructs new threads that inherit them. Java copies
+ * those values when a thread is constructed, and has no method that reads them. So another thread, the <i>keeper</i>,
+ * holds them and runs each construction as a job. Thread-safe.
  *
  * <p>The keeper starts with its first job. It waits for further jobs while it is told to stay, because a copy of a value
  * may refer to its original, and copies of copies would grow without end. Otherwise it ends, and leaves a successor that
@@ -30,7 +31,10 @@ final class ThreadParent {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadParent.class);
 
-    /** We count waits of a second each, so that a JVM that was frozen does not take its keeper for stuck. */
+    /**
+     * How many seconds a caller waits for the keeper. It counts waits of a second each, so that a JVM that was frozen
+     * does not take its keeper for stuck.
+     */
     private static final int MOST_WAITS = 5;
 
     private final Queue<FutureTask<?>> jobs = new ConcurrentLinkedQueue<>();
@@ -76,7 +80,7 @@ final class ThreadParent {
         return withoutValues().construct(constructor);
     }
 
-    /** If the JVM cannot start the keeper, this throws, and a later call tries again. */
+    /** Gives the keeper a job. If the JVM cannot start the keeper, this throws, and a later call tries again. */
     void submit(FutureTask<?> job) {
         jobs.add(job);
         if (!isRunning) {
@@ -110,7 +114,10 @@ final class ThreadParent {
         }
     }
 
-    /** Clears the flag before it reads the jobs. So either this keeper sees a new job, or its submitter starts the successor. */
+    /**
+     * Makes the successor the keeper, unless a job has come. It clears the flag before it reads the jobs, so either
+     * this keeper sees a new job, or its submitter starts the successor.
+     */
     private synchronized boolean handOverTo(Thread successor) {
         isRunning = false;
         if (jobs.isEmpty()) {
@@ -142,7 +149,10 @@ final class ThreadParent {
         return thread;
     }
 
-    /** Returns null if the job is overdue. A step that a lost lease has interrupted still needs threads, and must keep its interrupt. */
+    /**
+     * Waits for the job, and returns null if it is overdue. An interrupt does not end the wait, because a step that a
+     * lost lease has interrupted still needs threads. The caller keeps its interrupt.
+     */
     private static <T> @Nullable T await(FutureTask<T> job, int waits) {
         try {
             return job.get(1, TimeUnit.SECONDS);
