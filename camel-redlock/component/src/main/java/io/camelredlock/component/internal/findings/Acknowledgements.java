@@ -18,7 +18,11 @@ import org.apache.camel.CamelContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads {@code camel.redlock.acknowledged.ROUTE}. It asks for each key, because Camel cannot list Spring's properties. Thread-safe. */
+/**
+ * Reads which findings the application has acknowledged for a route, from the property
+ * {@code camel.redlock.acknowledged.ROUTE}. It asks for each key, because Camel cannot list Spring's properties.
+ * Thread-safe.
+ */
 final class Acknowledgements {
 
     private static final String MAP = "camel.redlock.acknowledged";
@@ -31,7 +35,9 @@ final class Acknowledgements {
     private final CamelContext context;
     private final Map<String, String> templates = new ConcurrentHashMap<>();
 
-    /** The partitions of a template share its property, and so its mistakes. */
+    /**
+     * The mistakes that the log has named. The partitions of a template share its property, and would each repeat them.
+     */
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     Acknowledgements(CamelContext context) {
@@ -49,18 +55,27 @@ final class Acknowledgements {
         return ids;
     }
 
-    /** Every route pays for this, also one without a finding, so it asks only for the usual spelling of the key. */
+    /**
+     * Warns of acknowledged ids that do not exist. Every route pays for this, also one without a finding, so it asks
+     * only for the usual spelling of the key.
+     */
     void warnOfUnknownIds(String routeId) {
         namesOf(routeId).forEach(name -> read(PREFIX + name, EnumSet.noneOf(FindingId.class)));
     }
 
-    /** Camel would take what follows a colon for the default value. */
+    /**
+     * Returns the names under which the route can be acknowledged: its id and its template. A colon becomes a dash,
+     * because Camel would take what follows it for the default value.
+     */
     private Stream<String> namesOf(String routeId) {
         return Stream.concat(Stream.of(routeId), Stream.ofNullable(templates.get(routeId)))
                 .map(name -> name.replace(':', '-'));
     }
 
-    /** Spring's users put the key of a map in brackets, with or without a dot before them. */
+    /**
+     * Returns the spellings of the property. Spring's users put the key of a map in brackets, with or without a dot
+     * before them.
+     */
     private static Stream<String> keysOf(String name) {
         return Stream.of(PREFIX + name, MAP + "[" + name + "]", PREFIX + "[" + name + "]");
     }
@@ -78,7 +93,10 @@ final class Acknowledgements {
         }
     }
 
-    /** Spring Boot has a key for each item of a YAML list. The limit is for a source that answers to every key. */
+    /**
+     * Returns the value of the key, or the items of its list. Spring Boot has a key for each item of a YAML list. Their
+     * number is limited, because a source may answer to every key.
+     */
     private List<String> valuesOf(String key) {
         Optional<String> whole = valueOf(key);
         List<String> values = new ArrayList<>();
@@ -91,8 +109,9 @@ final class Acknowledgements {
     }
 
     /**
-     * The question mark makes the key optional, which spares Camel an exception for each one that is missing. But a brace can end
-     * the placeholder early, and the rest of an optional key would then pass for its value.
+     * Reads one property. A question mark makes the key optional, which spares Camel an exception for each one that is
+     * missing. A key with a brace gets none: the brace can end the placeholder early, and the rest of an optional key
+     * would then pass for its value.
      */
     private Optional<String> valueOf(String key) {
         return ContextProperties.find(context, key.contains("}") ? key : "?" + key);

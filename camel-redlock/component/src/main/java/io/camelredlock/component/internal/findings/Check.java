@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A question to one route. It changes and logs nothing, because {@link RouteFindings} may ask it again.
+ * A function that examines one route and returns its risks. It changes and logs nothing, because {@link RouteFindings}
+ * may run it again.
  *
  * @param failure the line for the log if it throws, with a place for the route's id
  */

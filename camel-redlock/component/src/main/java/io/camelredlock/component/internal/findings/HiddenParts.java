@@ -23,8 +23,9 @@ import org.apache.camel.support.DefaultExchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds an aggregation strategy that can drop the parts whose wait for a lock a stop has ended. Under {@code master:} or our policy,
- * such an item fails with its term, whatever its strategy does.
+ * Finds an aggregation strategy that can hide failed parts. If a route stops during an outage of Redis, the parts that
+ * wait for a lock fail. A strategy that drops those failures lets the source count the item as done. Routes under
+ * {@code master:} or our policy are safe, because such an item fails with its term, whatever its strategy does.
  */
 final class HiddenParts {
 
@@ -59,7 +60,10 @@ final class HiddenParts {
                         + " remaining parts. If your strategy handles failed parts, acknowledge this finding");
     }
 
-    /** With a shared unit of work, Camel copies the failure of each part to the result of the strategy. */
+    /**
+     * Whether the step's strategy may drop the failure of a part. It cannot with a shared unit of work, where Camel
+     * copies the failure of each part to the result of the strategy.
+     */
     private static boolean mayHideFailure(OutlineStep step) {
         if (step.processor instanceof RecipientList list) {
             return !list.isStopOnException()
@@ -72,7 +76,10 @@ final class HiddenParts {
                 && !passesFailureOn(parts.getAggregationStrategy(), step);
     }
 
-    /** A subclass is the application's code, which a check must not run. */
+    /**
+     * Whether the strategy is known to pass a failure on. Only Camel's own classes count, because a subclass is the
+     * application's code, which a check must not run.
+     */
     private static boolean passesFailureOn(@Nullable AggregationStrategy strategy, OutlineStep step) {
         if (strategy != null && strategy.getClass() == UseOriginalAggregationStrategy.class) {
             Exchange failed = new DefaultExchange(step.context());

@@ -13,7 +13,10 @@ import java.util.function.Predicate;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 
-/** Finds a {@code oncePerTick} step with {@code lockName} that the pause of a namespace would also hit, because they share a name. */
+/**
+ * Finds a {@code oncePerTick} step with {@code lockName} whose <i>label</i>, the name in the path of its URI, is also a
+ * namespace. A pause of that namespace would skip the step's ticks too.
+ */
 public final class JobLabels {
 
     private JobLabels() {}
@@ -39,7 +42,10 @@ public final class JobLabels {
                 : Optional.empty();
     }
 
-    /** The pause then stops the route's consumer too, so its items stay in their source. */
+    /**
+     * Whether the route stops with the namespace. That is harmless: the pause then stops the route's consumer too, so
+     * its items stay in their source.
+     */
     private static boolean stopsWith(String namespace, Route route) {
         return RouteNamespaces.stopsWithLeadership(route)
                 && RouteNamespaces.namespacesOf(route).anyMatch(namespace::equals);

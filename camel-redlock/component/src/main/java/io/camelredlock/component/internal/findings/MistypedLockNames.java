@@ -44,7 +44,10 @@ final class MistypedLockNames {
                         : Stream.empty());
     }
 
-    /** A dynamic step has none. The outline lacks those of an error handler, but the context has them. */
+    /**
+     * Returns the endpoints of the step; a dynamic step has none. The outline lacks those of an error handler, so they
+     * come from the context.
+     */
     private static Stream<Endpoint> endpointsOf(OutlineStep step, CamelContext context) {
         return step.is("to") && step.isLock() && step.processor == null
                 ? step.targets.stream()
@@ -67,7 +70,10 @@ final class MistypedLockNames {
                         "Write redlock:LABEL?lockName=" + name));
     }
 
-    /** Only our own options count, and none in a URL. The text omits the name, because a query may have a secret. */
+    /**
+     * Finds options that have slipped into the name of a lock. Only our own options count, and none in a URL. The
+     * finding omits the name, because a query may have a secret.
+     */
     private static Stream<Risk> optionsIn(String name, @Nullable Component redlock, String cure) {
         return OPTION.matcher(name.contains("://") ? "" : withoutExpressions(name))
                 .results()

@@ -60,7 +60,10 @@ final class OpenGroups {
         return outline.root().nested().anyMatch(step -> dropsGroups(outline, step, source));
     }
 
-    /** The source is the clustered route that feeds the step. A called route may be inside any split of that one. */
+    /**
+     * Whether the step is an aggregator that loses its open groups at a stop. The source is the clustered route that
+     * feeds the step. A called route counts as inside a split, because any split of the source may call it.
+     */
     private static boolean dropsGroups(RouteOutline outline, OutlineStep step, Route source) {
         if (!(step.processor instanceof AggregateProcessor aggregator)) {
             return false;
@@ -76,7 +79,10 @@ final class OpenGroups {
                         && source.getShutdownRunningTask() == ShutdownRunningTask.CompleteAllTasks);
     }
 
-    /** We cannot read a rule of the application. But a group that could outlast its item would need a time limit too. */
+    /**
+     * Whether each group may be complete when its item ends. We cannot read the application's rule for that, but a
+     * group that could outlast its item would need a time limit too.
+     */
     private static boolean mayEndWithItem(AggregateProcessor aggregator) {
         return (aggregator.getCompletionPredicate() != null || aggregator.getCompletionSizeExpression() != null)
                 && !hasTimer(aggregator);
@@ -95,7 +101,7 @@ final class OpenGroups {
                 .anyMatch(outer -> outer.is("split") && outer.nested().anyMatch(step::equals));
     }
 
-    /** A group that the last part of a split completes is never open after its item. */
+    /** Whether the last part of a split completes the group, which is then never open after its item. */
     private static boolean endsWithSplit(AggregateProcessor aggregator) {
         return String.valueOf(aggregator.getCompletionPredicate()).contains(Exchange.SPLIT_COMPLETE)
                 || String.valueOf(aggregator.getCompletionSizeExpression()).contains(Exchange.SPLIT_SIZE);

@@ -33,7 +33,10 @@ final class ParallelSplits {
         return pilesUp(outline.root()) ? List.of(PILE) : List.of();
     }
 
-    /** The parts of a transacted exchange wait for a lock on their thread. */
+    /**
+     * Whether the step is such a split, or contains one. Splits in a transaction do not count, because their parts wait
+     * for a lock on their thread.
+     */
     private static boolean pilesUp(OutlineStep step) {
         if (step.processor instanceof Splitter split
                 && split.isParallelProcessing()

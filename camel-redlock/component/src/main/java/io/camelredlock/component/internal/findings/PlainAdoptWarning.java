@@ -42,7 +42,10 @@ final class PlainAdoptWarning {
                 : Optional.empty();
     }
 
-    /** A clause for every exception sets a good message aside with the bad ones, unless it acquires the lock itself. */
+    /**
+     * Whether the clause deals with a refused adoption. One that catches a superclass counts only if it acquires the
+     * lock itself. Otherwise it sets a good message aside with the bad ones.
+     */
     private static boolean handlesRefusal(OutlineStep clause) {
         List<String> caught = StepDefinitions.caughtBy(clause.definition);
         return caught.contains(HandoverRefusedException.class.getName())

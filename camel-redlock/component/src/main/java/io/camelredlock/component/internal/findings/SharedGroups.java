@@ -40,7 +40,7 @@ final class SharedGroups {
     /** Camel's instance id, which all members have unless the application sets one. */
     private static final String ANY_INSTANCE = "DEFAULT";
 
-    /** Fixed text around the id does no harm, but a second placeholder may differ between the members. */
+    /** Matches a key of the exchange id and fixed text. A second placeholder may differ between the members. */
     private static final Pattern BY_EXCHANGE_ID = Pattern.compile("[^$]*\\$(simple)?\\{exchangeId}[^$]*");
 
     private static final String STORES =
@@ -73,7 +73,7 @@ final class SharedGroups {
                 .toList();
     }
 
-    /** The cure of the race also ends the repeats, so a route with both gets only that one. */
+    /** Returns the route's one risk. If it has both, that is the race, whose cure also ends the repeats. */
     private static Optional<Risk> ofOwnSteps(RouteOutline outline) {
         Route route = outline.route();
         List<Risk> risks = outline.root()

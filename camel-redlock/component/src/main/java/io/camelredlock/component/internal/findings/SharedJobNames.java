@@ -41,7 +41,10 @@ final class SharedJobNames {
                 .toList();
     }
 
-    /** A step in one of the scheduler's {@code own} routes is the same work, whoever else calls it. */
+    /**
+     * Finds another scheduler that reaches a step of the same job. A step in one of this scheduler's {@code own} routes
+     * does not count: it is the same work, whoever else calls it.
+     */
     private static Optional<Route> rivalFor(StepUris.Job job, List<Route> own, RouteOutlines outlines) {
         return outlines.links().routesWith(job).stream()
                 .filter(other -> !own.contains(other))

@@ -22,8 +22,9 @@ import org.apache.camel.processor.Splitter;
 import org.apache.camel.support.ScheduledPollEndpoint;
 
 /**
- * Finds a poller's split that stops at a failed part, while a handler lets the whole item count as done. That handler is one of the
- * split's route, or of a route that the parts call. It gets the whole item only if it asks for the original of a shared unit of work.
+ * Finds a poller's split that loses the rest of its item: it stops at a failed part, and a handler takes only that
+ * part, so the whole item counts as done. The handler belongs to the split's route, or to a route that the parts call.
+ * It gets the whole item only if it asks for the original message of a shared unit of work.
  */
 final class StoppedSplits {
 
@@ -81,7 +82,11 @@ final class StoppedSplits {
         return drops(route, sharesUnit) || (sharesUnit ? DROPS_OF_SHARED_UNIT : DROPS_OF_OWN_UNIT).findsFrom(split);
     }
 
-    /** A clause for every exception leaves the dead letter channel nothing. The author of one for our exceptions knows what it gets. */
+    /**
+     * Whether a handler of the route ends the failure of a part without getting the whole item. The dead letter channel
+     * does not count behind a clause for every exception, which leaves it nothing. Nor does a clause for our own
+     * exceptions, whose author knows what it gets.
+     */
     private static boolean drops(OutlineStep route, boolean sharesUnit) {
         if (route.definition instanceof RouteDefinition whole
                 && StepDefinitions.errorHandler(route.context(), whole.getErrorHandlerFactory())

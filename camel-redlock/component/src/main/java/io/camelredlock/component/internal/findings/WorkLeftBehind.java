@@ -27,7 +27,10 @@ final class WorkLeftBehind {
 
     private static final String WAITS = "set waitForTaskToComplete=Always&timeout=0 on the send";
 
-    /** A drain asks each step that can count its pending work. */
+    /**
+     * Whether this release of Camel counts the pending work of an onCompletion block. A drain then waits for it, as for
+     * each step that has such a count.
+     */
     private static final boolean COUNTS_COMPLETIONS = ShutdownAware.class.isAssignableFrom(OnCompletionProcessor.class);
 
     private static final Risk COMPLETION = new Risk(
@@ -64,7 +67,10 @@ final class WorkLeftBehind {
         return risks;
     }
 
-    /** The others carry side messages and failures, which nobody expects a leader to finish. */
+    /**
+     * Whether the step works on the item itself. The other steps carry side messages and failures, which nobody expects
+     * a leader to finish.
+     */
     private static boolean carriesItem(OutlineStep step) {
         return step.isOnMainPath() && !step.isDeadLetterChannel() && !step.is("wireTap", "onCompletion", "doCatch");
     }
@@ -82,7 +88,7 @@ final class WorkLeftBehind {
                 || (asks && !waits.contains("waitForTaskToComplete=Never"));
     }
 
-    /** A queue that no route reads counts as outside the namespace. */
+    /** Returns the risks of one send to a queue. A queue that no route reads counts as outside the namespace. */
     private static List<Risk> ofSend(Route sender, OutlineStep.Target queue, boolean waits) {
         List<Route> inside = RouteOutlines.of(sender.getCamelContext()).links().readersOf(queue).stream()
                 .filter(reader -> RouteNamespaces.shareOne(reader, sender))
