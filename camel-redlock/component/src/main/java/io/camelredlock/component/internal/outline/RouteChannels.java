@@ -29,7 +29,10 @@ public final class RouteChannels {
 
     private RouteChannels() {}
 
-    /** Leaves out the steps of handlers, and those that run on copies for which nobody waits. */
+    /**
+     * Returns the channels of the steps that the route's exchange waits for. It leaves out the steps of handlers, and
+     * those that run on copies for which nobody waits.
+     */
     public static Set<InternalProcessor> ofAwaitedWork(Route route) {
         Set<InternalProcessor> found = new HashSet<>();
         collect(route.getProcessor(), found);
