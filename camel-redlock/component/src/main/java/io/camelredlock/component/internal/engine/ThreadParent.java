@@ -38,21 +38,23 @@ final class ThreadParent {
     private static final int MOST_WAITS = 5;
 
     private final Queue<FutureTask<?>> jobs = new ConcurrentLinkedQueue<>();
+    private final int mostWaits;
     private volatile Thread keeper;
     private volatile boolean isRunning;
     private volatile boolean stays;
     private volatile @Nullable Future<?> overdue;
 
-    private ThreadParent(boolean inherits) {
+    ThreadParent(boolean inherits, int mostWaits) {
+        this.mostWaits = mostWaits;
         keeper = newKeeper(inherits);
     }
 
     static ThreadParent likeCurrentThread() {
-        return new ThreadParent(true);
+        return new ThreadParent(true, MOST_WAITS);
     }
 
     static ThreadParent withoutValues() {
-        return new ThreadParent(false);
+        return new ThreadParent(false, MOST_WAITS);
     }
 
     void stay(boolean stays) {
@@ -66,7 +68,7 @@ final class ThreadParent {
         if (earlier == null || earlier.isDone()) {
             FutureTask<T> job = new FutureTask<>(constructor);
             submit(job);
-            T constructed = await(job, MOST_WAITS);
+            T constructed = await(job, mostWaits);
             if (constructed != null) {
                 return constructed;
             }
@@ -75,7 +77,7 @@ final class ThreadParent {
                     "Copying the inheritable thread-local values has taken over {} s, so the new threads of camel-redlock"
                             + " get none until that ends. Look for a childValue method that waits, as for a class whose"
                             + " static initializer starts Camel",
-                    MOST_WAITS);
+                    mostWaits);
         }
         return withoutValues().construct(constructor);
     }
