@@ -4,7 +4,8 @@
  *
  * <pre>{@code
  * class FailoverIT {
- *     @RegisterExtension // static: one set of nodes for the class, cleaned between tests; an instance field: fresh nodes per test
+ *     // static: one set of nodes for the class, cleaned between tests; an instance field: fresh nodes per test
+ *     @RegisterExtension
  *     static final RedisNodesExtension REDIS = RedisNodesExtension.of(RedisNodes.builder().nodes(5));
  *
  *     @Test
