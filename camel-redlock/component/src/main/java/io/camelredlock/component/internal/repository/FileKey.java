@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A key that the read lock of a local file has taken. Thread-safe.
+ * A key that the read lock of a local file has taken, so that only one member processes that file. Thread-safe.
  *
  * <p>A key that contains the size or the time changes while the file grows, so each member may list the file under
  * another key. A second lease on the file's path keeps them apart. The lease on the key stays, because members of

@@ -16,7 +16,10 @@ import org.apache.camel.component.file.GenericFileEndpoint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Computes the keys of a folder's files as Camel does. The JVM loads this class only with camel-file. Thread-safe. */
+/**
+ * Computes the keys of a folder's files as Camel does, so that {@link FinishedKeyCache} can read their marks in one
+ * batch before Camel asks for each file. The JVM loads this class only with camel-file. Thread-safe.
+ */
 final class FolderKeyLister implements FinishedKeyCache.Folder {
 
     /**

@@ -11,7 +11,10 @@ import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the options of a file, FTP or SFTP endpoint by name, because the application may lack camel-file. */
+/**
+ * Reads the options of a file, FTP or SFTP endpoint, which decide how the repository serves that folder and whether it
+ * can. It reads them by name, because the application may lack camel-file.
+ */
 record FolderOptions(Endpoint endpoint) {
 
     private static final Pattern GROWS = Pattern.compile("size|length|modified|date:file", Pattern.CASE_INSENSITIVE);

@@ -6,7 +6,10 @@ import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedOperation;
 import org.apache.camel.api.management.ManagedResource;
 
-/** The MBean of an idempotent repository. */
+/**
+ * The MBean of an idempotent repository. Through it, an operator reads the repository's counts, asks whether a key is
+ * done, or lets a key be processed again.
+ */
 @ManagedResource(description = "An idempotent repository on Redis (Redlock)")
 public final class ManagedRepository {
 

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects one repository bean to its folders and to JMX. Thread-safe. */
+/**
+ * Connects one repository bean to the folders that Camel's file consumers poll with it, and to JMX for operators. A
+ * poll needs more than a step does: it must skip finished files without a round trip for each, and must not wait for a
+ * file that another member has taken. Thread-safe.
+ */
 public final class RepositoryBinding {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepositoryBinding.class);
