@@ -39,9 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The trigger and the calendar of one route on Quartz. It starts from the route's options, because the scheduler has no
- * trigger yet for a route that starts later, and then follows the scheduler. It keeps a copy, because the scheduler may
- * have to ask a database. Loaded only for a route on Quartz. Thread-safe.
+ * Tells when Quartz fires one route, from its trigger and calendar. A {@code oncePerTick} step needs those times to
+ * name a tick alike on all members, and to notice one that all have missed. It starts from the route's options, because
+ * the scheduler has no trigger yet for a route that starts later, and then follows the scheduler. It keeps a copy,
+ * because the scheduler may have to ask a database. Loaded only for a route on Quartz. Thread-safe.
  */
 @SuppressWarnings("JavaUtilDate") // Quartz knows no other type
 final class QuartzSchedule {

@@ -14,7 +14,11 @@ import org.apache.camel.support.ExchangeHelper;
 import org.apache.camel.util.ObjectHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a stop means for a tick, given the route that fired it and the route that has its step. */
+/**
+ * Tells {@link TickStep} what a stop means for a tick: whether a waiting tick must give up, so that it does not hold
+ * Camel up, and whether the stop has cut the work off, so that the tick must run again. It looks at the route that
+ * fired the tick and the route that has its step.
+ */
 final class TickStopRules {
 
     private final CamelContext context;
