@@ -10,8 +10,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries once to acquire a lock or permit. If that fails, it runs an action and then waits for the lock. So the caller
- * gives up what could deadlock only if it really has to wait. Never blocks.
+ * Tries once to acquire a lock or permit. If that fails, it runs an action and then waits for the lock.
+ * {@link AcquireOperation} uses it for an exchange that keeps a share in a lock which it has sent to a queue. That
+ * share could deadlock with the wait, but the exchange should give it up only if it really has to wait. Never blocks.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each outcome ends up in the result.
 final class AttemptBeforeWait {

@@ -6,7 +6,10 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
-/** A producer's work on an exchange: an operation on a lock, or a recipe that builds on those. */
+/**
+ * A producer's work on an exchange: an operation on a lock, or a recipe that builds on those. It lets
+ * {@code oncePerTick} use {@link RedlockProducer}, although this package must not depend on that of the schedules.
+ */
 @FunctionalInterface
 public interface EndpointStep {
 

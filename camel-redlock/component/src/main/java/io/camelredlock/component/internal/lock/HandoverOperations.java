@@ -25,8 +25,8 @@ import org.apache.camel.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands leases to other processes and adopts them. Never blocks. Apart from removing the hand-over header, only the
- * returned result changes the exchange.
+ * The steps handover and adopt, by which a lock follows a message to another process without becoming free in between.
+ * Never blocks. Apart from removing the hand-over header, only the returned result changes the exchange.
  */
 record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
 

@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** Turns an object into the text of a lock's name, and leaves the message readable. */
+/**
+ * Turns the value of a header or an expression into the text of a lock's name. Members exclude each other only if they
+ * get the same text, so it refuses an object whose text is only its identity. It leaves a streamed body readable for
+ * the later steps.
+ */
 final class NameText {
 
     private NameText() {}

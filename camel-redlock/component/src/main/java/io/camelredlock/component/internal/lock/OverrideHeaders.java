@@ -12,7 +12,10 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 import org.jspecify.annotations.Nullable;
 
-/** The raw override headers of one step. */
+/**
+ * The headers by which a message overrides the endpoint's options for one step, such as the lock's name or ttl. The
+ * producer takes them off the message before it parses them, so that they cannot affect a later lock step.
+ */
 record OverrideHeaders(
         @Nullable Object operation,
         @Nullable Object resource,
