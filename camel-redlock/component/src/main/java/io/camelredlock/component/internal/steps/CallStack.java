@@ -6,9 +6,10 @@ import java.util.Iterator;
 import java.util.stream.Stream;
 
 /**
- * Tells whether the application's own code has called the step that this thread runs. The model of a route cannot tell,
- * because any bean or expression may call a route. A walk of the stack is slow, so ask only after an {@link Error}.
- * Thread-safe.
+ * Tells whether the application's own code has called the step that this thread runs. Such code may catch an
+ * {@link Error}, so {@link PollerErrorGuard} must let the Error reach it. The model of a route cannot show such a
+ * caller, because any bean or expression may call a route. A walk of the stack is slow, so ask only after an
+ * {@link Error}. Thread-safe.
  */
 final class CallStack {
 

@@ -11,7 +11,10 @@ import org.apache.camel.processor.idempotent.IdempotentConsumer;
 import org.apache.camel.spi.IdempotentRepository;
 import org.jspecify.annotations.Nullable;
 
-/** Shows {@link WorkEnd} the end of the steps of an idempotentConsumer, which Camel does not report. Thread-safe. */
+/**
+ * Shows {@link WorkEnd} the end of the steps of an idempotentConsumer, which Camel does not report. So the key of a
+ * failed block can be freed, or used by a retry, before the exchange ends. Thread-safe.
+ */
 public final class IdempotentConsumerStep extends StepWrapper {
 
     /**
