@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state that an exchange shares with all the parts for which it waits: when it began, and how long it has been held
- * back in outages. The <i>origin</i> is the consumer's own exchange, or a copy for which nobody waits.
- * {@link OriginTracer} finds it. Thread-safe.
+ * back in outages. So the parts of a split share one limit on their waits, and the term of their original. The
+ * <i>origin</i> is the consumer's own exchange, or a copy for which nobody waits. {@link OriginTracer} finds it.
+ * Thread-safe.
  */
 final class ExchangeOrigin {
 

@@ -4,7 +4,8 @@ package io.camelredlock.component.internal.outage;
 import java.time.Duration;
 
 /**
- * How long an exchange may be held back.
+ * How long an exchange may be <i>held back</i>, which means that it waits for its lock through an outage of Redis. The
+ * wait must end before a broker delivers the message again or a transaction times out, and after an hour at most.
  *
  * @param cause what sets the limit, in words for a message
  */

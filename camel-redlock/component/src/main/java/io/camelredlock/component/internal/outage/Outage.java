@@ -16,7 +16,9 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an engine grants no lock at present.
+ * Why an engine grants no lock at present: too few nodes can be used, or a takeover wait is running.
+ * {@link WaitingRoom} tells this apart from a lock that is merely taken, because only an outage lets an exchange wait
+ * beyond its timeout.
  *
  * @param takeoverWait the rest of the takeover wait; zero if Redis is unreachable
  */

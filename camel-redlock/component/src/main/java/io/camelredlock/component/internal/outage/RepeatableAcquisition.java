@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for a lock or a permit, which can be sent more than once.
+ * A request for a lock or a permit that {@link WaitingRoom} can withdraw during an outage, and send again afterwards.
  *
  * @param isExclusive false for a permit, whose holders work side by side and so have no order
  * @param engine sends a request, and completes its future on {@code threads}

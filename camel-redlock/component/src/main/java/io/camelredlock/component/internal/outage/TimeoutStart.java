@@ -6,7 +6,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instant at which the time-out of a broker or a transaction began.
+ * The instant at which the time-out of a broker or a transaction began. {@link HoldBackLimit} subtracts the time since
+ * then, so that a wait in an outage ends before that time-out does.
  *
  * @param clock null if the route has met no engine yet; such a moment does not age
  */
